@@ -160,8 +160,8 @@ impl Cluster {
     /// The protocol events since the cluster was built, such as suspicions, votes and promotions.
     /// Each has its [`elapsed`](Cluster::elapsed) time and an English sentence, whose wording may change.
     pub fn events(&self) -> impl Iterator<Item = (Duration, String)> {
-        let facts = self.log.iter().filter(|entry| entry.server_event().is_some());
-        facts.map(|it| (self.elapsed_at(it.at), slotlab_engine::script::sentence(&self.world, it)))
+        let server_entries = self.log.iter().filter(|entry| entry.server_event().is_some());
+        server_entries.map(|it| (self.elapsed_at(it.at), slotlab_engine::script::sentence(&self.world, it)))
     }
 
     /// The underlying simulation, which has every other fault and each node's state.

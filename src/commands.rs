@@ -69,8 +69,8 @@ impl Cluster {
     /// would bypass partitions.
     fn call_current(&mut self, argv: Argv) -> Result<Reply, Error> {
         let node = self.current;
-        let there = Place::Container(self.container(node)?);
-        if self.world.rules().any(|rule| rule.matches(Place::Host, there, Port::Client)) {
+        let target = Place::Container(self.container(node)?);
+        if self.world.rules().any(|rule| rule.matches(Place::Host, target, Port::Client)) {
             self.run_for(Duration::from_secs(REPLY_TIMEOUT_S));
             return Err(self.time_out(node));
         }

@@ -7,7 +7,7 @@ pub(crate) const RING_WITH_TEXT: &str = "story";
 pub(crate) const TEACHERS: &str = "teachers";
 
 pub(crate) fn value<'a>(pairs: &'a [(String, String)], name: &str) -> Option<&'a str> {
-    pairs.iter().find(|(own, _)| own == name).map(|(_, value)| value.as_str())
+    pairs.iter().find(|(key, _)| key == name).map(|(_, value)| value.as_str())
 }
 
 /// Whether a URL is meant for this browser or for sharing with others.
@@ -25,8 +25,8 @@ pub(crate) fn query(pairs: &[(&str, String)]) -> String {
         }
         _ => format!("%{byte:02X}"),
     };
-    let pair = |(name, value): &(&str, String)| {
+    let encode_pair = |(name, value): &(&str, String)| {
         format!("{name}={}", value.bytes().map(byte).collect::<String>())
     };
-    pairs.iter().map(pair).collect::<Vec<_>>().join("&")
+    pairs.iter().map(encode_pair).collect::<Vec<_>>().join("&")
 }

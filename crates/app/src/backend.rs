@@ -174,15 +174,15 @@ impl Backend {
         match request {
             Request::Message(Message::Frame { elapsed }) => {
                 let began = (self.metrics.wall_clock_us)();
-                let anew = self.frame(elapsed) | self.try_remedies(began);
-                if anew {
+                let must_rebuild = self.frame(elapsed) | self.try_remedies(began);
+                if must_rebuild {
                     self.unsaved = self.unsaved.max(if self.is_playing() {
                         UnsavedChange::Time
                     } else {
                         UnsavedChange::Action
                     });
                 }
-                return self.build_update(anew);
+                return self.build_update(must_rebuild);
             }
             Request::Message(Message::Share(ShareMessage::ExportPicture { is_animated })) => {
                 return self.send_frames(animation::of_session(&self.session, is_animated));
@@ -226,7 +226,7 @@ impl Backend {
     fn frame(&mut self, elapsed: u64) -> bool {
         // Also rebuild the view in the frame in which background work ends, when playback stops however short it was,
         // and when a toast expires during a pause.
-        let worked = self.has_background_work();
+        let had_work = self.has_background_work();
         let before = (self.session.playback.playing, self.session.undo.history.toast());
         self.advance_playback(elapsed);
         let until = (self.metrics.wall_clock_us)() + WORK_US;
@@ -238,16 +238,16 @@ impl Backend {
         }
         let (Session { playback, page, .. }, history) = (&self.session, &self.session.undo.history);
         // Refresh less often while grading: drawing a table of 200 rows takes as long as replaying several submissions.
-        let grades = self.session.classroom.is_busy();
-        let least = if page.prefers_reduced_motion || grades { STEP_US } else { REFRESH_US };
-        let every = (OPTIONAL_WORK_DIVISOR * self.last_build_us).clamp(least, STEP_US);
-        let stale = |(_, inputs, at): &(View, ViewInputs, u64)| {
-            let goes_on = self.cadence() != FrameCadence::Idle;
-            *inputs != self.view_inputs() || (goes_on && at + every <= playback.wall_us)
+        let is_grading = self.session.classroom.is_busy();
+        let min_interval = if page.prefers_reduced_motion || is_grading { STEP_US } else { REFRESH_US };
+        let interval = (OPTIONAL_WORK_DIVISOR * self.last_build_us).clamp(min_interval, STEP_US);
+        let is_stale = |(_, inputs, at): &(View, ViewInputs, u64)| {
+            let is_active = self.cadence() != FrameCadence::Idle;
+            *inputs != self.view_inputs() || (is_active && at + interval <= playback.wall_us)
         };
-        (worked && !grades)
+        (had_work && !is_grading)
             || before != (playback.playing, history.toast())
-            || self.last_view.as_ref().is_none_or(stale)
+            || self.last_view.as_ref().is_none_or(is_stale)
     }
 
     /// Tries remedies for the rest of the frame that started at `began`, and for at least one slice. Returns whether
@@ -271,20 +271,20 @@ impl Backend {
     /// Advances playback, and requests every frame if it is slowed down, so that packets fly smoothly, or sped up or
     /// busy, so that each frame stays short.
     fn advance_playback(&mut self, elapsed: u64) {
-        let read = |session: &Session| {
+        let time_and_events = |session: &Session| {
             let world = session.run.as_ref().map(|run| run.world());
             world.map_or((0, 0), |world| (world.now().0, world.events_handled()))
         };
-        let (then, handled) = read(&self.session);
+        let (time_before, events_before) = time_and_events(&self.session);
         self.session.update(Message::Frame { elapsed });
-        let (now, events) = read(&self.session);
-        let plain = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(then));
-        let is_crowd = self
+        let (now, events) = time_and_events(&self.session);
+        let is_normal_speed = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(time_before));
+        let is_large_cluster = self
             .session
             .run
             .as_ref()
             .is_some_and(|run| SMALL_CLUSTER_SERVERS < run.shown_servers().len());
-        if !plain || is_crowd || MAX_GOSSIP_EVENTS < events.saturating_sub(handled) {
+        if !is_normal_speed || is_large_cluster || MAX_GOSSIP_EVENTS < events.saturating_sub(events_before) {
             self.animate_until = self.session.playback.wall_us + ANIMATION_LINGER_US;
         }
     }
@@ -345,10 +345,10 @@ impl Backend {
         }
     }
 
-    /// Builds the update for the page. With `anew` it rebuilds the whole view, and otherwise only the moment.
-    fn build_update(&mut self, anew: bool) -> Update {
-        let anew = self.session.sync_embed_work() || anew;
-        let article = self.article.as_mut().filter(|_| anew);
+    /// Builds the update for the page. If `must_rebuild`, it rebuilds the whole view, and otherwise only the moment.
+    fn build_update(&mut self, must_rebuild: bool) -> Update {
+        let must_rebuild = self.session.sync_embed_work() || must_rebuild;
+        let article = self.article.as_mut().filter(|_| must_rebuild);
         let replies =
             article.map(|article| article.take_outgoing(&mut self.session)).unwrap_or_default();
         if !replies.is_empty() {
@@ -363,8 +363,8 @@ impl Backend {
             .into_iter()
             .map(|effect| self.add_transcript(effect))
             .collect();
-        let mut changes = if anew { self.draw() } else { ViewChanges::default() };
-        if anew || !self.session.page.prefers_reduced_motion {
+        let mut changes = if must_rebuild { self.draw() } else { ViewChanges::default() };
+        if must_rebuild || !self.session.page.prefers_reduced_motion {
             self.draw_moment(&mut changes);
         }
         changes.omit_sent(&mut self.sent);
@@ -393,8 +393,8 @@ impl Backend {
         let mut changes = view.pack();
         changes.animation = Packed::of(&None);
         self.last_build_us = (self.metrics.wall_clock_us)().saturating_sub(began);
-        let edited = (session.editor.revision(), session.page.lang);
-        if self.files_panel_key.replace(edited) != Some(edited) {
+        let panel_key = (session.editor.revision(), session.page.lang);
+        if self.files_panel_key.replace(panel_key) != Some(panel_key) {
             changes.files_panel = Packed::of(&sidebar::draw(session));
         }
         self.last_view = Some((view, self.view_inputs(), session.playback.wall_us));
@@ -405,8 +405,8 @@ impl Backend {
         let Some((view, ..)) = &self.last_view else { return };
         let mut moment = frame::draw(&self.session, &view.stage, &view.taken, &view.timeline);
         let mut packets = take(&mut moment.packets);
-        let moves = self.is_playing() && !self.session.page.prefers_reduced_motion;
-        let traffic = if moves { packets.take_traffic() } else { Traffic::default() };
+        let is_animated = self.is_playing() && !self.session.page.prefers_reduced_motion;
+        let traffic = if is_animated { packets.take_traffic() } else { Traffic::default() };
         changes.moment = Packed::of(&moment);
         changes.packets = Packed::of(&packets);
         changes.traffic = Packed::of(&traffic);
@@ -439,25 +439,25 @@ impl Backend {
         if Some(&shared) == session.own_recording().as_ref() {
             return Some(transcript(lang, session.run.as_ref()?));
         }
-        let look = PictureOptions { lang, theme: session.page.theme, is_animated: false };
-        let replayed = animation::open(&shared.to_json(), look).ok()?;
+        let options = PictureOptions { lang, theme: session.page.theme, is_animated: false };
+        let replayed = animation::open(&shared.to_json(), options).ok()?;
         Some(transcript(lang, replayed.run.as_ref()?))
     }
 
     /// The data that lets a reload restore the shown moment: a full snapshot, or only the position. The position is not
     /// sent while an action is missing from the snapshot.
-    fn unload_update(&mut self, moved: bool) -> Option<UnloadUpdate> {
+    fn unload_update(&mut self, has_moved: bool) -> Option<UnloadUpdate> {
         if let Some(snapshot) = self.unload_snapshot() {
             return Some(UnloadUpdate::ReplaceAll(snapshot));
         }
-        let wanted = moved && self.unsaved < UnsavedChange::Action;
-        wanted.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::ReplaceOne)
+        let needs_position = has_moved && self.unsaved < UnsavedChange::Action;
+        needs_position.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::ReplaceOne)
     }
 
     /// A new unload snapshot, if one is due. One follows each action, but slow ones get at most a tenth of the time. If
     /// only the clock advanced, it also waits one microsecond per byte: a lab of 100 nodes has a million bytes.
     fn unload_snapshot(&mut self) -> Option<UnloadEffects> {
-        let from = match self.unsaved {
+        let due_at = match self.unsaved {
             UnsavedChange::Nothing => return None,
             // Do not save a branch that is only partly computed.
             _ if self.session.simulation.replays.branch.is_some() => return None,
@@ -465,7 +465,7 @@ impl Backend {
             UnsavedChange::Time => self.next_snapshot_at.1,
         };
         let began = (self.metrics.wall_clock_us)();
-        if began < from {
+        if began < due_at {
             return None;
         }
         let effects = self.session.last_effects();

@@ -21,9 +21,9 @@ pub(crate) struct Context<'a> {
 impl Context<'_> {
     /// Applies an action to the run. A refusal becomes the notice; success clears it.
     pub(crate) fn act(&mut self, action: Action) -> Option<ActionResult> {
-        let done = self.run.as_mut()?.act(action);
-        *self.notice = done.as_ref().err().cloned().map(Notice::Refused);
-        done.ok()
+        let result = self.run.as_mut()?.act(action);
+        *self.notice = result.as_ref().err().cloned().map(Notice::Refused);
+        result.ok()
     }
 
     /// Runs `redis-cli -c` on the host against `node`, with `lines` as its standard input.

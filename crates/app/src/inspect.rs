@@ -58,8 +58,8 @@ pub fn ring_of(scene: &Scene<'_>) -> Stage {
         details,
     };
     node_labels::draw(&labels, &mut stage, &mut layout);
-    for named in slot_labels::of_keys(scene.keys) {
-        named.draw(scene, &mut stage, &mut layout);
+    for key_label in slot_labels::of_keys(scene.keys) {
+        key_label.draw(scene, &mut stage, &mut layout);
     }
     ring::label_slots(&labels, &mut stage, &mut layout);
     stage

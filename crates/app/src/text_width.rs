@@ -2,15 +2,15 @@
 
 pub use slotlab_ui_protocol::view::width::{Typeface, width};
 
-/// `text`, or its beginning and an ellipsis, so that it is no wider than `most`.
-pub fn fit(text: &str, face: Typeface, most: f64) -> String {
-    if width(text, face) <= most {
+/// `text`, or its beginning and an ellipsis, so that it is no wider than `max_width`.
+pub fn fit(text: &str, typeface: Typeface, max_width: f64) -> String {
+    if width(text, typeface) <= max_width {
         return text.to_owned();
     }
     let mut short = text.to_owned();
     while short.pop().is_some() {
         let cut = format!("{}…", short.trim_end());
-        if width(&cut, face) <= most {
+        if width(&cut, typeface) <= max_width {
             return cut;
         }
     }

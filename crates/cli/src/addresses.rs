@@ -33,13 +33,13 @@ pub(crate) fn open_fallback_port(bind: IpAddr) -> io::Result<u16> {
     Ok(port)
 }
 
-/// The ports of this process that lead to a container's server. `bound` is what [`loopback_ports`] gives.
+/// The ports of this process that lead to a container's server. `loopback` is what [`loopback_ports`] gives.
 fn local_ports(
     spec: &Spec,
-    bound: &BTreeMap<ContainerIx, (u16, SocketAddrV4)>,
+    loopback: &BTreeMap<ContainerIx, (u16, SocketAddrV4)>,
     ix: ContainerIx,
 ) -> Vec<u16> {
-    if let Some((port, _)) = bound.get(&ix) {
+    if let Some((port, _)) = loopback.get(&ix) {
         return vec![*port];
     }
     let container = &spec.containers[usize::from(ix.0)];
@@ -50,9 +50,9 @@ fn local_ports(
 
 /// The first port of this process that leads to each server.
 pub(crate) fn server_ports(spec: &Spec) -> BTreeMap<ContainerIx, u16> {
-    let bound = loopback_ports(spec);
+    let loopback = loopback_ports(spec);
     spec.servers()
-        .filter_map(|(ix, _)| Some((ix, *local_ports(spec, &bound, ix).first()?)))
+        .filter_map(|(ix, _)| Some((ix, *local_ports(spec, &loopback, ix).first()?)))
         .collect()
 }
 
@@ -62,16 +62,16 @@ pub(crate) fn describe(
     bind: IpAddr,
     kept_ports: &BTreeMap<ContainerIx, u16>,
 ) -> Vec<String> {
-    let bound = loopback_ports(spec);
+    let loopback = loopback_ports(spec);
     let line = |(ix, container): (u16, &Container)| {
         let Program::Server(server) = &container.program else { return None };
         let config = &server.config;
         let namespace = &spec.namespaces[usize::from(container.namespace.0)];
         let own_ip = namespace.addresses.first().map(|(_, ip)| ip.to_string());
-        let own_ip = own_ip.or(bound.get(&ContainerIx(ix)).map(|(_, it)| it.ip().to_string()));
+        let own_ip = own_ip.or(loopback.get(&ContainerIx(ix)).map(|(_, it)| it.ip().to_string()));
         let host = config.announce_ip.clone().or(own_ip).unwrap_or_else(|| "127.0.0.1".into());
         let port = if config.announce_port == 0 { config.port } else { config.announce_port };
-        let local = match local_ports(spec, &bound, ContainerIx(ix))
+        let local = match local_ports(spec, &loopback, ContainerIx(ix))
             .first()
             .or(kept_ports.get(&ContainerIx(ix)))
         {
@@ -123,7 +123,7 @@ fn shards_node(fields: &[(Reply, Reply)]) -> Option<NodeId> {
 }
 
 fn is_field(field: &Reply, name: &str) -> bool {
-    matches!(field, Reply::Bulk(own) if own == name.as_bytes())
+    matches!(field, Reply::Bulk(bytes) if bytes == name.as_bytes())
 }
 
 /// Maps the nodes of a world to the real ports at which one client reaches them.
@@ -147,9 +147,9 @@ impl AddressMap<'_> {
     ) -> AddressMap<'a> {
         let mut map =
             AddressMap { world, local, server: None, ports: BTreeMap::new(), fallback_port };
-        let bound = loopback_ports(world.spec());
+        let loopback = loopback_ports(world.spec());
         for ix in world.container_ixs() {
-            let mut ports = local_ports(world.spec(), &bound, ix);
+            let mut ports = local_ports(world.spec(), &loopback, ix);
             ports.extend(kept_ports.get(&ix));
             if ports.contains(&local.port()) {
                 map.server = Some(ix);
@@ -194,6 +194,7 @@ impl AddressMap<'_> {
         Reply::Int(self.port(id).into())
     }
 
+    /// Rewrites the address of a `MOVED` or `ASK` error. `None` for any other error.
     fn redirection(&self, text: &[u8]) -> Option<Bytes> {
         let text = String::from_utf8_lossy(text);
         let mut words = text.splitn(3, ' ');
@@ -212,8 +213,8 @@ impl AddressMap<'_> {
         let topology = self.world.node(self.server?)?.cluster().topology();
         let importer = topology.myself()?.open_slots.iter().find(|open| open.slot == slot);
         let has_address = |node: &&NodeLine| {
-            let known = [Some(node.address.ip.as_str()), node.address.hostname.as_deref()];
-            node.address.port == port && (["", "?"].contains(&host) || known.contains(&Some(host)))
+            let hosts = [Some(node.address.ip.as_str()), node.address.hostname.as_deref()];
+            node.address.port == port && (["", "?"].contains(&host) || hosts.contains(&Some(host)))
         };
         let has_slot = |node: &&NodeLine| {
             if is_ask {

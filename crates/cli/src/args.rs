@@ -227,19 +227,19 @@ fn read_picture(path: PathBuf, flags: Flags<'_>) -> Result<Subcommand, String> {
 }
 
 fn read_serve(flags: Flags<'_>) -> Result<ServeOptions, String> {
-    let (what, speed) = (source::read("serve", flags)?, flags.value("speed"));
+    let (cluster_source, speed) = (source::read("serve", flags)?, flags.value("speed"));
     if !(0.0..=100_000.0).contains(&speed) {
         return Err("--speed must be between 0 and 100000".into());
     }
     let conf = flags.in_order(&["conf", "conf-file"]);
-    if matches!(what, ClusterSource::Lab(_)) && !conf.is_empty() {
+    if matches!(cluster_source, ClusterSource::Lab(_)) && !conf.is_empty() {
         return Err(
             "--conf and --conf-file require --nodes or --state; a lab's files define its settings"
                 .into(),
         );
     }
     Ok(ServeOptions {
-        source: what,
+        source: cluster_source,
         server: flags.get("server"),
         conf: Conf::read(&conf, |line| vec![conf::name_and_value(line)])?,
         setup: flags.get("setup"),

@@ -67,9 +67,9 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
             let create = (!empty).then(|| create(*port, *count, *replicas));
             (spec, create, Setup::read(script, language())?)
         }
-        ClusterSource::Lab(named) => {
+        ClusterSource::Lab(lab_args) => {
             let Lab { spec, files, setup, .. } =
-                read_lab(named, options.server, script, language(), &Notes::Printed)?;
+                read_lab(lab_args, options.server, script, language(), &Notes::Printed)?;
             hosts = Host::of_project(&spec, &files);
             (spec, None, setup)
         }
@@ -84,9 +84,9 @@ pub(crate) fn plan(options: &ServeOptions) -> Result<ServePlan, String> {
     pins::move_start(&mut spec, wall_time());
     let port_maps: Vec<PortMap> = ports(&spec)
         .into_iter()
-        .map(|(port, there)| PortMap {
+        .map(|(port, target)| PortMap {
             listen_address: SocketAddr::new(options.bind, port),
-            simulated_address: there,
+            simulated_address: target,
         })
         .collect();
     let awaits_servers = setup.is_some() && spec.containers.is_empty();
@@ -214,10 +214,10 @@ pub(crate) fn read_lab(
 
 /// Names a script of the project that starts it, and may therefore write a file that is missing.
 fn suggest_setup(files: &Files) {
-    let starts = |text: &str| {
+    let starts_project = |text: &str| {
         ["docker compose", "docker-compose", "docker run"].iter().any(|it| text.contains(it))
     };
-    if let Some((path, _)) = files.iter().find(|(path, text)| path.ends_with(".sh") && starts(text))
+    if let Some((path, _)) = files.iter().find(|(path, text)| path.ends_with(".sh") && starts_project(text))
     {
         terminal::warn(&format!(
             "if the project is started with its script {path}, pass that with --setup"
@@ -227,15 +227,15 @@ fn suggest_setup(files: &Files) {
 
 /// The ports of the host that lead to a server's client port, with the address that they have there.
 pub(crate) fn ports(spec: &Spec) -> BTreeMap<u16, SocketAddrV4> {
-    let bound = loopback_ports(spec);
-    let mut found: BTreeMap<_, _> = bound.values().copied().collect();
+    let loopback = loopback_ports(spec);
+    let mut by_port: BTreeMap<_, _> = loopback.values().copied().collect();
     for (ix, container) in (0..).map(ContainerIx).zip(&spec.containers) {
-        if let (Program::Server(server), None) = (&container.program, bound.get(&ix)) {
+        if let (Program::Server(server), None) = (&container.program, loopback.get(&ix)) {
             let namespace = &spec.namespaces[usize::from(container.namespace.0)];
             for (port, ip) in ports_to(namespace, server.config.port) {
-                found.insert(port, SocketAddrV4::new(ip, port));
+                by_port.insert(port, SocketAddrV4::new(ip, port));
             }
         }
     }
-    found
+    by_port
 }

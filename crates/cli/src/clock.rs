@@ -15,7 +15,7 @@ pub(crate) struct PacedClock {
 }
 
 impl PacedClock {
-    /// A clock that starts now, at the simulated time `world`.
+    /// A clock that starts now, at the simulated time `simulated_base`.
     pub(crate) fn start(simulated_base: Time, speed: f64) -> PacedClock {
         PacedClock { wall_base: Instant::now(), simulated_base, speed }
     }

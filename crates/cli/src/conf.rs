@@ -104,6 +104,7 @@ impl Conf {
         }
     }
 
+    /// Adds the file and line of the setting at `index` to its error, unless it came from the command line.
     fn locate(&self, (index, error): (usize, Error)) -> Error {
         let Some((file, line)) = &self.origins[index] else { return error };
         Error::InFile { file: file.display().to_string(), line: *line, error: error.into() }

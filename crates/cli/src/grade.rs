@@ -92,41 +92,42 @@ fn output(options: &GradeOptions) -> Result<(String, ExitCode), String> {
     submitters::apply_matches(lang, &mut grader, &options.matches)?;
     replay_all(&mut grader);
     results::accept_outside(lang, &mut grader, &options.accepted)?;
-    let mut account = gradebook::input_summary(lang, &grader);
-    account += &outside_work::outside_report(lang, &grader);
-    account += &submitters::report(lang, &grader);
+    let mut summary = gradebook::input_summary(lang, &grader);
+    summary += &outside_work::outside_report(lang, &grader);
+    summary += &submitters::report(lang, &grader);
     if !grader.has_hand_ins() {
         let advice = "no hand-in found: each starts with handin=";
-        return Err(format!("{advice}\n{account}").trim_end().to_owned());
+        return Err(format!("{advice}\n{summary}").trim_end().to_owned());
     }
     if let Some(roster) = &options.roster {
-        account += &(gradebook::roster_report(lang, &grader).join("\n") + "\n");
+        summary += &(gradebook::roster_report(lang, &grader).join("\n") + "\n");
         if roster.overwrite {
             replace_grades(lang, &mut grader);
         }
         if roster.upload {
             // The file has no place for the gradebook's notes, such as an opened solution.
-            terminal::log(format_args!("{}\n{account}", gradebook::plain_text(lang, &grader)));
+            terminal::log(format_args!("{}\n{summary}", gradebook::plain_text(lang, &grader)));
             return Ok((upload(options, &grader)?, ExitCode::SUCCESS));
         }
     }
     let missing = gradebook::missing_exercises(lang, &grader);
     let code = if missing.is_some() { ExitCode::FAILURE } else { ExitCode::SUCCESS };
-    account.extend(missing.map(|line| line + "\n"));
+    summary.extend(missing.map(|line| line + "\n"));
     let wants_details = !options.gradebook && options.roster.is_none();
     let feedback = options.feedback.output(lang, &grader, options.csv)?;
     let table = feedback.unwrap_or_else(|| match (&selected[..], wants_details, options.csv) {
-        ([one], true, is_csv) => results::results_table(lang, &grader, one, is_csv),
+        ([exercise], true, is_csv) => results::results_table(lang, &grader, exercise, is_csv),
         (.., true) => gradebook::csv(lang, &grader),
         (.., false) => gradebook::plain_text(lang, &grader),
     });
     if options.csv || options.feedback.links {
-        terminal::log(&account);
+        terminal::log(&summary);
         return Ok((table, code));
     }
-    Ok((format!("{table}\n{account}"), code))
+    Ok((format!("{table}\n{summary}"), code))
 }
 
+/// The roster with scores as CSV, for `--upload`. Advice goes to standard error.
 fn upload(options: &GradeOptions, grader: &Grader) -> Result<String, String> {
     if grader.has_unreadable_handouts() {
         return Err("scores may be too high without the unreadable assignment or exercise above: replace or remove it".into());

@@ -34,14 +34,14 @@ impl Host {
             return Vec::new();
         };
         let (files, caller) = (project.files, project.caller);
-        let named = [&caller.files[..], &caller.env_files[..]].concat().join(" ");
-        let reads = !world.file_updates(&files, line, Place::Host).is_empty();
-        let mut actions = if reads {
-            world.file_updates(&files, &format!("{line} {named}"), Place::Host)
+        let compose_paths = [&caller.files[..], &caller.env_files[..]].concat().join(" ");
+        let reads_files = !world.file_updates(&files, line, Place::Host).is_empty();
+        let mut actions = if reads_files {
+            world.file_updates(&files, &format!("{line} {compose_paths}"), Place::Host)
         } else {
             Vec::new()
         };
-        if reads && !std::mem::replace(&mut self.is_set_up, true) {
+        if reads_files && !std::mem::replace(&mut self.is_set_up, true) {
             actions.push(Action::script_job(
                 Place::Host,
                 &setup(&files, &caller, &world.project_folder()),
@@ -54,31 +54,31 @@ impl Host {
 /// The shell line that exports the variables and Compose options with which `slotlab serve` was started, and changes to
 /// the project's folder.
 fn setup(files: &Files, caller: &Caller, root: &str) -> String {
-    let used = mentioned(files, &caller.files.join(" "));
+    let used_files = mentioned(files, &caller.files.join(" "));
     let is_used = |name: &str| {
-        let words = |text: &'_ str| {
+        let has_variable = |text: &'_ str| {
             text.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
                 .any(|word| word == name)
         };
         name.starts_with("COMPOSE_")
-            || files.iter().any(|(path, text)| used.contains(path) && words(text))
+            || files.iter().any(|(path, text)| used_files.contains(path) && has_variable(text))
     };
     let passed = caller
         .variables
         .iter()
         .filter(|(name, _)| !MACHINE_VARIABLES.contains(&name.as_str()) && is_used(name));
-    let paths = |paths: &[String], between| {
-        paths.iter().map(|path| format!("{root}/{path}")).collect::<Vec<_>>().join(between)
+    let paths = |paths: &[String], separator| {
+        paths.iter().map(|path| format!("{root}/{path}")).collect::<Vec<_>>().join(separator)
     };
     let options = [
         ("COMPOSE_FILE", paths(&caller.files, ":")),
         ("COMPOSE_ENV_FILES", paths(&caller.env_files, ",")),
         ("COMPOSE_PROFILES", caller.profiles.join(",")),
     ];
-    let all = passed
+    let assignments = passed
         .map(|(name, value)| (name.as_str(), value.clone()))
         .chain(options.into_iter().filter(|(_, value)| !value.is_empty()));
-    let exports: String = all
+    let exports: String = assignments
         .map(|(name, value)| format!("export {}; ", for_shell(&format!("{name}={value}"))))
         .collect();
     let folder = caller

@@ -72,12 +72,12 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
         Subcommand::Link { path, page } => {
             record::link_to(&path, &page).and_then(|link| print(&link))
         }
-        Subcommand::Grade(order) => {
-            let (output, code) = grade::grade(&order)?;
+        Subcommand::Grade(grade_options) => {
+            let (output, code) = grade::grade(&grade_options)?;
             return print(&output).map(|()| code);
         }
         Subcommand::Export { path, folder } => record::export(&path, &folder),
-        Subcommand::Picture { path, options: look, format } => picture::write(&path, look, format),
+        Subcommand::Picture { path, options: style, format } => picture::write(&path, style, format),
         Subcommand::Replay(path) => record::replay(&path, print),
     }
     .map(|()| ExitCode::SUCCESS)

@@ -57,11 +57,11 @@ impl Notes {
         self.has_error_matching(|_| true)
     }
 
-    fn has_error_matching(&self, holds: fn(&Diagnostic) -> bool) -> bool {
-        let Notes::Buffered(all) = self else { return false };
-        let all = all.lock().unwrap_or_else(PoisonError::into_inner);
-        let mut diagnostics = all.iter().filter_map(|note| note.diagnostic.as_ref());
-        diagnostics.any(|it| it.severity() == Severity::Error && holds(it))
+    fn has_error_matching(&self, predicate: fn(&Diagnostic) -> bool) -> bool {
+        let Notes::Buffered(buffer) = self else { return false };
+        let buffer = buffer.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut diagnostics = buffer.iter().filter_map(|note| note.diagnostic.as_ref());
+        diagnostics.any(|it| it.severity() == Severity::Error && predicate(it))
     }
 
     /// Removes and returns the project's errors among the buffered notes.
@@ -75,7 +75,7 @@ impl Notes {
     fn push(&self, note: Note) {
         match self {
             Notes::Printed => terminal::log_line(note.line()),
-            Notes::Buffered(all) => all.lock().unwrap_or_else(PoisonError::into_inner).push(note),
+            Notes::Buffered(buffer) => buffer.lock().unwrap_or_else(PoisonError::into_inner).push(note),
         }
     }
 
@@ -83,7 +83,7 @@ impl Notes {
     pub(crate) fn take(&self) -> Vec<Note> {
         match self {
             Notes::Printed => Vec::new(),
-            Notes::Buffered(all) => all.lock().unwrap_or_else(PoisonError::into_inner).split_off(0),
+            Notes::Buffered(buffer) => buffer.lock().unwrap_or_else(PoisonError::into_inner).split_off(0),
         }
     }
 }

@@ -47,11 +47,11 @@ pub(crate) fn write_new(mut files: BTreeMap<PathBuf, String>) -> Result<(), Stri
     files.retain(|path, text| {
         !path.is_file() || !fs::read(path).is_ok_and(|it| it == text.as_bytes())
     });
-    let taken = files.keys().filter(|path| path.symlink_metadata().is_ok());
-    let taken: String = taken.map(|path| format!("\n  {}", path.display())).collect();
-    if !taken.is_empty() {
+    let existing = files.keys().filter(|path| path.symlink_metadata().is_ok());
+    let existing: String = existing.map(|path| format!("\n  {}", path.display())).collect();
+    if !existing.is_empty() {
         return Err(format!(
-            "nothing was written, because these files exist; remove them, or name another folder:{taken}"
+            "nothing was written, because these files exist; remove them, or name another folder:{existing}"
         ));
     }
     files.iter().try_for_each(|(path, text)| {

@@ -12,7 +12,7 @@ use std::path::Path;
 /// Writes the picture of a link or a file to the standard output.
 pub(crate) fn write(
     path: &Path,
-    look: PictureOptions,
+    options: PictureOptions,
     format: PictureFormat,
 ) -> Result<(), String> {
     if format != PictureFormat::Svg && stdout().is_terminal() {
@@ -22,17 +22,17 @@ pub(crate) fn write(
         Some(link) => link.to_owned(),
         None => read_text(path).map_err(|error| format!("{}: {error}", path.display()))?,
     };
-    let reel = slotlab_app::view::animation::of_recording(&text, look)?;
-    let print = still::render_frames(&reel);
+    let frames = slotlab_app::view::animation::of_recording(&text, options)?;
+    let rendered = still::render_frames(&frames);
     let bytes = match format {
-        PictureFormat::Svg => print.svg().into_bytes(),
+        PictureFormat::Svg => rendered.svg().into_bytes(),
         PictureFormat::Png => {
-            rasterize(&print.svg(), 2, &fonts()?)?.encode_png().map_err(|why| why.to_string())?
+            rasterize(&rendered.svg(), 2, &fonts()?)?.encode_png().map_err(|why| why.to_string())?
         }
         PictureFormat::Gif => {
-            let (mut gif, fonts) = (print.gif(), fonts()?);
-            for (svg, lasts) in print.stills() {
-                gif.add(rasterize(&svg, 1, &fonts)?.take(), lasts);
+            let (mut gif, fonts) = (rendered.gif(), fonts()?);
+            for (svg, duration) in rendered.stills() {
+                gif.add(rasterize(&svg, 1, &fonts)?.take(), duration);
             }
             gif.finish()
         }
@@ -46,9 +46,9 @@ fn fonts() -> Result<FontdbResolver, String> {
     let mut fonts = fontdb::Database::new();
     fonts.load_system_fonts();
     let names = fonts.faces().filter_map(|face| Some(face.families.first()?.0.clone()));
-    let any = names.min_by_key(|name| (!name.contains("Sans"), name.len()));
+    let fallback = names.min_by_key(|name| (!name.contains("Sans"), name.len()));
     // The serif family is the fallback when all others are missing.
-    fonts.set_serif_family(any.ok_or("this machine has no font: install one, or use SVG")?);
+    fonts.set_serif_family(fallback.ok_or("this machine has no font: install one, or use SVG")?);
     Ok(FontdbResolver::new(|| fonts))
 }
 
@@ -56,7 +56,7 @@ fn fonts() -> Result<FontdbResolver, String> {
 fn rasterize(svg: &str, scale: u16, font: &FontdbResolver) -> Result<Pixmap, String> {
     let resolvers = Resolvers { font, ..Resolvers::default() };
     let tree =
-        Tree::from_str(svg, &Options::default(), &resolvers).map_err(|why| why.to_string())?;
+        Tree::from_str(svg, &Options::default(), &resolvers).map_err(|error| error.to_string())?;
     let pixels = Pixmap::new((SIZE.0 * scale).into(), (SIZE.1 * scale).into());
     let mut pixels = pixels.expect("a picture has a size");
     resvg::render(&tree, Transform::from_scale(scale.into(), scale.into()), &mut pixels.as_mut());

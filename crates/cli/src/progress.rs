@@ -9,10 +9,10 @@ const MIN_LOGGED_STEPS: usize = 100;
 
 /// Shows a bar for `(done, total)`. `None` removes the bar.
 pub(crate) fn show(progress: Option<(usize, usize)>) {
-    let bar = |(done, of): (usize, usize)| {
+    let bar = |(done, total): (usize, usize)| {
         // A bar that wraps cannot be redrawn.
         let width = WIDTH.min(crate::terminal::columns() / 3);
-        format!("[{:width$}] {done}/{of}", "#".repeat(done * width / of.max(1)))
+        format!("[{:width$}] {done}/{total}", "#".repeat(done * width / total.max(1)))
     };
     if stderr().is_terminal() {
         terminal::log(format_args!("\r\x1b[K{}", progress.map(bar).unwrap_or_default()));
@@ -22,13 +22,13 @@ pub(crate) fn show(progress: Option<(usize, usize)>) {
 /// Like [`show`], for a count that rises by one. Without a terminal, a long job gets a line for each tenth.
 pub(crate) fn show_or_log(label: &str, progress: Option<(usize, usize)>) {
     show(progress);
-    if let Some((done, of)) = progress.filter(|it| is_logged(*it) && !stderr().is_terminal()) {
-        terminal::log_line(format_args!("{label} {done}/{of}"));
+    if let Some((done, total)) = progress.filter(|it| is_logged(*it) && !stderr().is_terminal()) {
+        terminal::log_line(format_args!("{label} {done}/{total}"));
     }
 }
 
-fn is_logged((done, of): (usize, usize)) -> bool {
-    MIN_LOGGED_STEPS <= of && done.is_multiple_of(of.div_ceil(10))
+fn is_logged((done, total): (usize, usize)) -> bool {
+    MIN_LOGGED_STEPS <= total && done.is_multiple_of(total.div_ceil(10))
 }
 
 #[cfg(test)]

@@ -36,11 +36,11 @@ pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
         profiles: lab.profiles.clone(),
         ..Caller::default()
     };
-    let ready = lab.name_or_path.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
-    match ready {
+    let built_in = lab.name_or_path.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
+    match built_in {
         // A built-in lab's times and names are part of what it teaches, so the shell's variables must not change them.
-        Some(ready) => Ok(Project {
-            files: ready.files(),
+        Some(built_in) => Ok(Project {
+            files: built_in.files(),
             caller: Caller { variables: [].into(), ..caller },
             warnings: Vec::new(),
         }),
@@ -49,35 +49,35 @@ pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
 }
 
 fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
-    let mut named: Vec<PathBuf> = Vec::new();
+    let mut named_files: Vec<PathBuf> = Vec::new();
     let mut folder = None;
     if let Some(what) = &lab.name_or_path {
         let path = canonical_path(what).map_err(|_| unknown_lab_error(what))?;
-        if path.is_dir() { folder = Some(path) } else { named.push(path) }
+        if path.is_dir() { folder = Some(path) } else { named_files.push(path) }
     }
     for file in &lab.files {
-        named.push(canonical_path(file)?);
+        named_files.push(canonical_path(file)?);
     }
     let env_files: Vec<PathBuf> =
         lab.env_files.iter().map(|file| canonical_path(file)).collect::<Result<_, _>>()?;
     // As for docker compose, the project's folder is that of its first file.
-    let first = named.first().and_then(|file| file.parent()).map(Path::to_owned);
+    let first = named_files.first().and_then(|file| file.parent()).map(Path::to_owned);
     // A user who names a folder would run docker compose in it.
     caller
         .variables
         .extend(folder.iter().map(|folder| ("PWD".to_owned(), folder.display().to_string())));
     let folder = first.or(folder).ok_or("there is no compose file")?;
-    let mut found = FileCollector::default();
+    let mut collector = FileCollector::default();
     let compose_files =
-        if named.is_empty() { default_compose_files(&folder) } else { named.clone() };
+        if named_files.is_empty() { default_compose_files(&folder) } else { named_files.clone() };
     // These come first, so that a large folder cannot crowd them out.
-    compose_files.iter().chain(&env_files).for_each(|file| found.add(file));
-    if let Some((path, reason)) = found.skipped.first() {
+    compose_files.iter().chain(&env_files).for_each(|file| collector.add(file));
+    if let Some((path, reason)) = collector.skipped.first() {
         return Err(format!("{}: {reason}", path.display()));
     }
-    found.walk(&folder);
-    found.add_referenced(&folder);
-    let root = found.root(&folder);
+    collector.walk(&folder);
+    collector.add_referenced(&folder);
+    let root = collector.root(&folder);
     caller.variables.insert(ROOT_VARIABLE.into(), root.display().to_string());
     // PWD may lead to the project through a symbolic link.
     if let Some(pwd) = caller.variables.get_mut("PWD")
@@ -85,41 +85,41 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
     {
         *pwd = real.display().to_string();
     }
-    let inside = |path: &PathBuf| {
+    let relative_path = |path: &PathBuf| {
         path.strip_prefix(&root).unwrap_or(path).to_string_lossy().replace('\\', "/")
     };
     let mut files = Files::new();
-    for (path, text) in &found.texts {
-        files.insert(&inside(path), text);
+    for (path, text) in &collector.texts {
+        files.insert(&relative_path(path), text);
     }
     // Add skipped files as empty ones, so that they are not reported as missing.
-    for (path, _) in found.skipped.iter().filter(|(path, _)| path.starts_with(&root)) {
-        files.insert(&inside(path), "");
+    for (path, _) in collector.skipped.iter().filter(|(path, _)| path.starts_with(&root)) {
+        files.insert(&relative_path(path), "");
     }
-    if named.is_empty() && root != folder {
-        named = compose_files;
+    if named_files.is_empty() && root != folder {
+        named_files = compose_files;
     }
     let caller = Caller {
-        files: named.iter().map(inside).collect(),
-        env_files: env_files.iter().map(inside).collect(),
+        files: named_files.iter().map(relative_path).collect(),
+        env_files: env_files.iter().map(relative_path).collect(),
         folder: folder.file_name().map(|name| name.to_string_lossy().into_owned()),
         ..caller
     };
     let files = slotlab_client_tools::compose::server_choice::for_new_project(files, &caller);
-    Ok(Project { files, caller, warnings: found.warnings(&folder) })
+    Ok(Project { files, caller, warnings: collector.warnings(&folder) })
 }
 
 /// The Compose file and override file that Compose would find in a folder by default.
 pub(crate) fn default_compose_files(folder: &Path) -> Vec<PathBuf> {
-    let first = |names: &[&str]| names.iter().map(|name| folder.join(name)).find(|p| p.is_file());
-    let file = first(&["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]);
-    let over = first(&[
+    let first_existing = |names: &[&str]| names.iter().map(|name| folder.join(name)).find(|p| p.is_file());
+    let file = first_existing(&["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]);
+    let override_file = first_existing(&[
         "compose.override.yml",
         "compose.override.yaml",
         "docker-compose.override.yml",
         "docker-compose.override.yaml",
     ]);
-    file.into_iter().chain(over).collect()
+    file.into_iter().chain(override_file).collect()
 }
 
 fn canonical_path(path: &str) -> Result<PathBuf, String> {
@@ -192,13 +192,13 @@ impl FileCollector {
             .filter(is_needed)
             .map(|(path, reason)| format!("skipped {}: {reason}", path.display()));
         let is_full = MAX_FILES <= self.seen.len();
-        let full = is_full.then(|| {
+        let limit_warning = is_full.then(|| {
             format!(
                 "{}: only the first {MAX_FILES} files were read, and those that they name",
                 folder.display()
             )
         });
-        skipped.chain(full).collect()
+        skipped.chain(limit_warning).collect()
     }
 
     /// Adds the files and folders that YAML files and Dockerfiles name by a relative path. They may lie above
@@ -213,13 +213,13 @@ impl FileCollector {
             let Some(folder) = path.parent().filter(|_| is_yaml(path) || is_dockerfile) else {
                 continue;
             };
-            let between = |letter: char| letter.is_whitespace() || "\"':,[]{}=".contains(letter);
+            let is_separator = |letter: char| letter.is_whitespace() || "\"':,[]{}=".contains(letter);
             let text = text.replace("${PWD}", ".").replace("$PWD", ".");
-            let named = text
-                .split(between)
+            let referenced = text
+                .split(is_separator)
                 .filter(|word| word.contains(['.', '/']) && !word.starts_with('/'));
-            let named: BTreeSet<PathBuf> = named.map(|word| join_lexically(folder, word)).collect();
-            for path in named {
+            let referenced: BTreeSet<PathBuf> = referenced.map(|word| join_lexically(folder, word)).collect();
+            for path in referenced {
                 if !path.is_dir() {
                     self.add(&path);
                 } else if path != project && self.walked.insert(path.clone()) {

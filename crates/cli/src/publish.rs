@@ -8,16 +8,16 @@ use std::net::{IpAddr, Ipv4Addr, SocketAddrV4};
 /// Gives a port of the host to each server that publishes none: its own, or the next one that is free.
 pub(crate) fn publish(spec: &mut Spec) {
     let mut taken: BTreeSet<u16> = spec.namespaces.iter().flat_map(published_ports).collect();
-    let hosts = spec.namespaces.iter().position(|namespace| namespace.owner.is_none());
+    let host_namespace = spec.namespaces.iter().position(|namespace| namespace.owner.is_none());
     taken.extend(
-        hosts
+        host_namespace
             .iter()
             .flat_map(|&ix| servers_in(spec, NamespaceIx(ix as u16)))
             .flat_map(|server| [server.config.port, server.config.bus_port()]),
     );
     for ix in 0..spec.namespaces.len() {
-        let inside = servers_in(spec, NamespaceIx(ix as u16));
-        let ports: Vec<u16> = inside.map(|server| server.config.port).collect();
+        let servers = servers_in(spec, NamespaceIx(ix as u16));
+        let ports: Vec<u16> = servers.map(|server| server.config.port).collect();
         let namespace = &mut spec.namespaces[ix];
         for container_port in ports {
             if namespace.addresses.is_empty() || !ports_to(namespace, container_port).is_empty() {

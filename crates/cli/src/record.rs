@@ -59,13 +59,13 @@ impl Recorder {
         if self.bytes_left.is_some() && left.is_none() {
             self.end(world);
         }
-        let done = world.apply(action, log)?;
+        let result = world.apply(action, log)?;
         if left.is_some() {
             self.bytes_left = left;
             self.recording.actions.push((now.micros_since(self.start), action.clone()));
         }
         world.run_until(now, log);
-        Ok(done)
+        Ok(result)
     }
 
     fn bytes_left_after(&self, action: &Action) -> Option<usize> {
@@ -119,16 +119,16 @@ pub(crate) fn link(recording: &Recording, page: &str) -> Result<String, String> 
         ));
     }
     // Report here any recording that the page would refuse.
-    recording.check().map_err(|why| error_message(&why))?;
+    recording.check().map_err(|error| error_message(&error))?;
     Ok(format!("{}{link}", page.split('#').next().unwrap_or_default()))
 }
 
 /// `slotlab link`: the link to a recorded file, on a line.
 pub(crate) fn link_to(path: &Path, page: &str) -> Result<String, String> {
-    let named = |why: String| format!("{}: {why}", path.display());
-    let text = read_text(path).map_err(named)?;
-    let recording = Recording::read(&text).map_err(|why| named(error_message(&why)))?;
-    let address = link(&redact(recording).0, page).map_err(named)?;
+    let with_path = |error: String| format!("{}: {error}", path.display());
+    let text = read_text(path).map_err(with_path)?;
+    let recording = Recording::read(&text).map_err(|error| with_path(error_message(&error)))?;
+    let address = link(&redact(recording).0, page).map_err(with_path)?;
     if let Some(warning) = length_warning(Lang::En, &address) {
         terminal::log_line(format_args!("slotlab: {warning}"));
     }
@@ -144,8 +144,8 @@ fn name(path: &Path) -> String {
     end.map_or_else(|| text.to_string(), |(at, _)| format!("{}…", &text[..at]))
 }
 
-fn error_message(why: &RecordingError) -> String {
-    let (description, advice) = recording_error(Lang::En, why);
+fn error_message(error: &RecordingError) -> String {
+    let (description, advice) = recording_error(Lang::En, error);
     // The page's advice for its limits is to use `slotlab replay`, which makes no sense here.
     if advice.contains("slotlab replay") { description } else { format!("{description} {advice}") }
 }
@@ -153,22 +153,22 @@ fn error_message(why: &RecordingError) -> String {
 /// `slotlab replay`: replays a recorded file or link, and prints its log, a summary of each failure, and its final
 /// fingerprint. It then fails if that differs from the recorded fingerprint.
 pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Result<(), String> {
-    let named = |why: String| format!("{}: {why}", name(path));
-    let recording = read(path).map_err(named)?;
+    let with_path = |error: String| format!("{}: {error}", name(path));
+    let recording = read(path).map_err(with_path)?;
     let ReplayState { world, log, service_history } =
-        play(&recording).map_err(|why| named(why.to_string()))?;
-    let mut said = String::new();
+        play(&recording).map_err(|error| with_path(error.to_string()))?;
+    let mut output = String::new();
     for entry in &log {
         // Writing to a string cannot fail.
-        _ = writeln!(said, "{}", line(&world, entry));
+        _ = writeln!(output, "{}", line(&world, entry));
     }
     let mut stories = Stories::default();
     stories.read(&world, &log, &service_history.list);
-    said += &summaries(&world, &stories, Lang::En, false);
-    _ = writeln!(said, "{}", fingerprint_text(&world));
-    print(&said)?;
+    output += &summaries(&world, &stories, Lang::En, false);
+    _ = writeln!(output, "{}", fingerprint_text(&world));
+    print(&output)?;
     match (recording.fingerprint, fingerprint(&world, &[])) {
-        (Some(recorded), reached) if recorded != reached => Err(named(format!(
+        (Some(recorded), reached) if recorded != reached => Err(with_path(format!(
             "the replay reached fingerprint {reached:016x}, but {recorded:016x} was recorded: \
              the recording was edited, or another version of Slotlab made it"
         ))),
@@ -178,14 +178,14 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
 
 /// `slotlab export`: writes a recorded run as a project folder for real containers.
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
-    let recording = read(path).map_err(|why| format!("{}: {why}", name(path)))?;
-    let setting = recording.context.as_deref();
-    let ready =
-        setting.and_then(|setting| labs::find(&setting.built_in_lab)).map(BuiltInLab::files);
-    let files = ready.or_else(|| Some(setting?.files.clone())).unwrap_or_default();
+    let recording = read(path).map_err(|error| format!("{}: {error}", name(path)))?;
+    let run_context = recording.context.as_deref();
+    let built_in =
+        run_context.and_then(|run_context| labs::find(&run_context.built_in_lab)).map(BuiltInLab::files);
+    let files = built_in.or_else(|| Some(run_context?.files.clone())).unwrap_or_default();
     let mut replay = Replay::new(recording);
     let run = loop {
-        if let Some(run) = replay.play().map_err(|why| error_message(&why))? {
+        if let Some(run) = replay.play().map_err(|error| error_message(&error))? {
             break run;
         }
     };
@@ -200,10 +200,10 @@ pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
 fn read(path: &Path) -> Result<Recording, String> {
     let link = path.to_str().filter(|text| text.contains(URL_PREFIX));
     if let Some(link) = link {
-        return Recording::read(link).map_err(|why| error_message(&why));
+        return Recording::read(link).map_err(|error| error_message(&error));
     }
     let text = read_text(path)?;
-    Recording::read(&text).map_err(|why| error_message(&why))
+    Recording::read(&text).map_err(|error| error_message(&error))
 }
 
 /// Reads a recording's file. The size limit is doubled to allow for UTF-16.
@@ -235,16 +235,16 @@ impl ReplayState {
 
 fn play(recording: &Recording) -> Result<ReplayState, Refusal> {
     let world = World::new(&recording.spec, recording.seed);
-    let mut played =
+    let mut state =
         ReplayState { world, log: Vec::new(), service_history: AvailabilitySamples::default() };
     let start = recording.spec.start;
     for (since, action) in &recording.actions {
-        let at = start.plus_micros(*since).max(played.world.now());
-        played.run_until(at);
-        played.world.apply(action, &mut played.log)?;
-        played.service_history.sample(&played.world);
-        played.run_until(at);
+        let at = start.plus_micros(*since).max(state.world.now());
+        state.run_until(at);
+        state.world.apply(action, &mut state.log)?;
+        state.service_history.sample(&state.world);
+        state.run_until(at);
     }
-    played.run_until(start.plus_micros(recording.at));
-    Ok(played)
+    state.run_until(start.plus_micros(recording.at));
+    Ok(state)
 }

@@ -74,14 +74,14 @@ fn open_control_port(
     ports: &[PortMap],
     options: &ServeOptions,
 ) -> Result<(SocketAddr, TcpListener), String> {
-    for PortMap { listen_address: here, .. } in ports {
-        probe(*here).map_err(|error| format!("{here}: {error}"))?;
+    for PortMap { listen_address: listen_at, .. } in ports {
+        probe(*listen_at).map_err(|error| format!("{listen_at}: {error}"))?;
     }
     let wanted = SocketAddr::new(options.bind, options.control_port.unwrap_or(0));
-    let failed = |error| format!("--control-port: {wanted}: {error}");
+    let port_error = |error| format!("--control-port: {wanted}: {error}");
     loop {
-        let listener = TcpListener::bind(wanted).map_err(failed)?;
-        let address = listener.local_addr().map_err(failed)?;
+        let listener = TcpListener::bind(wanted).map_err(port_error)?;
+        let address = listener.local_addr().map_err(port_error)?;
         if ports.iter().all(|port| port.listen_address != address) {
             return Ok((address, listener));
         }
@@ -118,7 +118,7 @@ fn print_startup_banner(plan: &ServePlan, control: SocketAddr, options: &ServeOp
     let listen_addresses: Vec<String> = plan
         .port_maps
         .iter()
-        .map(|PortMap { listen_address: here, .. }| here.to_string())
+        .map(|PortMap { listen_address: listen_at, .. }| listen_at.to_string())
         .collect();
     // Scripts read every address on this line of `--nodes` and `--state` as a node, so the control port gets its own
     // line.

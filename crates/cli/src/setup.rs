@@ -107,9 +107,9 @@ pub(crate) fn read_script(
     Ok(script.map_err(|reason| format!("{}: {reason}", path.display()))?.with_caller(caller))
 }
 
-fn wait_for(world: &mut World, log: &mut dyn Log, holds: fn(&World) -> bool) {
+fn wait_for(world: &mut World, log: &mut dyn Log, condition: fn(&World) -> bool) {
     let deadline = world.now() + World::creation_deadline(world.spec()) + SETTLE_TIMEOUT;
-    while !holds(world) && world.now() < deadline {
+    while !condition(world) && world.now() < deadline {
         world.run_until(world.now() + STEP, log);
     }
 }

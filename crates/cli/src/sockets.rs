@@ -43,16 +43,16 @@ pub(crate) async fn manage_listeners(
     world: Sender<SocketEvent>,
     on_open: impl FnOnce(),
 ) {
-    let sockets = Arc::new(AtomicU64::new(0));
+    let next_socket_id = Arc::new(AtomicU64::new(0));
     let socket_permits = Arc::new(Semaphore::new(MAX_SOCKETS));
-    let mut open: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
+    let mut listeners: BTreeMap<SocketAddr, JoinHandle<()>> = BTreeMap::new();
     let control = control.set_nonblocking(true).and_then(|()| TcpListener::from_std(control));
     tokio::spawn(accept_connections(
         control_address,
         None,
         control,
         world.clone(),
-        sockets.clone(),
+        next_socket_id.clone(),
         socket_permits.clone(),
     ));
     let mut on_open = Some(on_open);
@@ -60,23 +60,23 @@ pub(crate) async fn manage_listeners(
         if let Some(on_open) = on_open.take_if(|_| port_changes.is_empty()) {
             on_open();
         }
-        let Some((port_map, wanted, _pending)) = port_changes.recv().await else { return };
-        if let Some(before) = open.remove(&port_map.listen_address) {
-            before.abort();
+        let Some((port_map, should_listen, _pending)) = port_changes.recv().await else { return };
+        if let Some(old_task) = listeners.remove(&port_map.listen_address) {
+            old_task.abort();
             // The port is free once the task has ended. Its cancellation error is expected.
-            _ = before.await;
+            _ = old_task.await;
         }
-        if wanted {
+        if should_listen {
             let bound = TcpListener::bind(port_map.listen_address).await;
             let task = accept_connections(
                 port_map.listen_address,
                 Some(port_map.simulated_address),
                 bound,
                 world.clone(),
-                sockets.clone(),
+                next_socket_id.clone(),
                 socket_permits.clone(),
             );
-            open.insert(port_map.listen_address, tokio::spawn(task));
+            listeners.insert(port_map.listen_address, tokio::spawn(task));
         }
     }
 }
@@ -84,22 +84,22 @@ pub(crate) async fn manage_listeners(
 /// Accepts connections on one port, retrying the bind until it succeeds. `to` is the simulated address, or `None` for
 /// the control port.
 async fn accept_connections(
-    here: SocketAddr,
+    listen_address: SocketAddr,
     to: Option<SocketAddrV4>,
     mut bound: std::io::Result<TcpListener>,
     world: Sender<SocketEvent>,
-    sockets: Arc<AtomicU64>,
+    next_socket_id: Arc<AtomicU64>,
     socket_permits: Arc<Semaphore>,
 ) {
     if let Err(error) = &bound {
-        terminal::log_line(format_args!("slotlab: {here}: {error}; trying again"));
+        terminal::log_line(format_args!("slotlab: {listen_address}: {error}; trying again"));
     }
     let listener = loop {
         if let Ok(listener) = bound {
             break listener;
         }
         tokio::time::sleep(RETRY_DELAY).await;
-        bound = TcpListener::bind(here).await;
+        bound = TcpListener::bind(listen_address).await;
     };
     loop {
         match listener.accept().await {
@@ -107,7 +107,7 @@ async fn accept_connections(
                 let Ok(socket_permit) = socket_permits.clone().acquire_owned().await else {
                     return;
                 };
-                let socket = SocketId(sockets.fetch_add(1, Ordering::Relaxed));
+                let socket = SocketId(next_socket_id.fetch_add(1, Ordering::Relaxed));
                 tokio::spawn(handle_connection(
                     stream,
                     to,
@@ -136,13 +136,13 @@ async fn handle_connection(
     let (read, mut write) = stream.into_split();
     let (reply_sender, mut reply_receiver) = unbounded_channel::<Bytes>();
     let unsent = Arc::new(AtomicUsize::new(0));
-    let cut = Arc::new(Notify::new());
+    let abort_signal = Arc::new(Notify::new());
     let reset = Arc::new(AtomicBool::new(false));
     let line = ReplyChannel {
         sender: reply_sender,
         is_reset: reset.clone(),
         unsent_bytes: unsent.clone(),
-        abort: cut.clone(),
+        abort: abort_signal.clone(),
         _permit: socket_permit.clone(),
     };
     // The send fails only if the simulation thread has ended.
@@ -150,20 +150,20 @@ async fn handle_connection(
         return;
     }
     let reader = tokio::spawn(forward_requests(read, socket, world.clone()));
-    let mut taken = 0;
+    let mut unreported = 0;
     'replies: while let Some(bytes) = reply_receiver.recv().await {
         let mut rest = &bytes[..];
         while !rest.is_empty() {
             let written = tokio::select! {
                 written = write.write(rest) => written.unwrap_or(0),
-                () = cut.notified() => 0,
+                () = abort_signal.notified() => 0,
             };
             rest = &rest[written..];
             let left = unsent.fetch_sub(written, Ordering::Relaxed) - written;
-            taken += written;
+            unreported += written;
             // Each notification is recorded as an action, so small replies are reported in batches.
-            if REPORT_BYTES_IDLE <= taken && left == 0 || REPORT_BYTES_BUSY <= taken {
-                let bytes = std::mem::take(&mut taken) as u64;
+            if REPORT_BYTES_IDLE <= unreported && left == 0 || REPORT_BYTES_BUSY <= unreported {
+                let bytes = std::mem::take(&mut unreported) as u64;
                 _ = world.send(SocketEvent::Written { socket, bytes });
             }
             if written == 0 {
@@ -181,12 +181,12 @@ async fn handle_connection(
 
 /// Forwards the client's bytes to the simulation until the client closes the connection.
 async fn forward_requests(mut read: OwnedReadHalf, socket: SocketId, world: Sender<SocketEvent>) {
-    let room = Arc::new(Semaphore::new(MAX_PENDING_READS));
-    let mut piece = vec![0; READ_BUFFER_BYTES];
-    while let Ok(permit) = room.clone().acquire_owned().await {
-        let bytes = match read.read(&mut piece).await {
+    let read_permits = Arc::new(Semaphore::new(MAX_PENDING_READS));
+    let mut buffer = vec![0; READ_BUFFER_BYTES];
+    while let Ok(permit) = read_permits.clone().acquire_owned().await {
+        let bytes = match read.read(&mut buffer).await {
             Ok(0) | Err(_) => break,
-            Ok(len) => Bytes::copy_from_slice(&piece[..len]),
+            Ok(len) => Bytes::copy_from_slice(&buffer[..len]),
         };
         if world.send(SocketEvent::Received { socket, bytes, permit }).is_err() {
             break;

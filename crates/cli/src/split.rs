@@ -32,7 +32,7 @@ enum ParserState {
     Start(BytesMut),
     /// In an inline command for the node.
     Line,
-    /// In a `*` or `$` header line. `words` is the number of words left, and `line` the header so far.
+    /// In a `*` or `$` header line. `words` is the number of words left, and `line` the header so far (such as `$5`).
     Header { words: u64, line: Vec<u8> },
     /// In a word with `bytes` bytes left, after which `words` more words follow.
     Word { words: u64, bytes: u64 },
@@ -67,9 +67,9 @@ impl Splitter {
     fn step(&mut self, input: Bytes, pieces: &mut Vec<RequestPiece>) -> Bytes {
         match &mut self.0 {
             ParserState::Start(held) => {
-                let mut all = std::mem::take(held);
-                all.extend_from_slice(&input);
-                self.begin(all)
+                let mut buffered = std::mem::take(held);
+                buffered.extend_from_slice(&input);
+                self.begin(buffered)
             }
             ParserState::SlotlabRequest(requests) => {
                 requests.feed(&input);
@@ -96,21 +96,21 @@ impl Splitter {
     }
 
     /// Chooses the next state from the first bytes of a request, and returns the bytes that remain to be parsed.
-    fn begin(&mut self, all: BytesMut) -> Bytes {
-        let (own, http) = (begins_with(&all, NAME), HTTP_WORDS.map(|it| begins_with(&all, it)));
-        self.0 = if own == Some(true) {
+    fn begin(&mut self, buffered: BytesMut) -> Bytes {
+        let (is_slotlab, http) = (begins_with(&buffered, NAME), HTTP_WORDS.map(|it| begins_with(&buffered, it)));
+        self.0 = if is_slotlab == Some(true) {
             ParserState::SlotlabRequest(RequestParser::default())
         } else if http.contains(&Some(true)) {
             ParserState::Malformed
-        } else if own.is_none() || http.contains(&None) {
-            self.0 = ParserState::Start(all);
+        } else if is_slotlab.is_none() || http.contains(&None) {
+            self.0 = ParserState::Start(buffered);
             return Bytes::new();
-        } else if all[0] == b'*' {
+        } else if buffered[0] == b'*' {
             ParserState::Header { words: 0, line: Vec::new() }
         } else {
             ParserState::Line
         };
-        all.freeze()
+        buffered.freeze()
     }
 
     /// Advances through a request for the node, and returns how many bytes of `input` belong to it.
@@ -164,26 +164,26 @@ impl Splitter {
 /// Merges adjacent pieces for the node, so that it receives pipelined requests together.
 fn merge_adjacent(pieces: Vec<RequestPiece>) -> Vec<RequestPiece> {
     let mut out = Vec::with_capacity(1);
-    let mut through = BytesMut::new();
-    let only = pieces.len() == 1;
+    let mut passthrough = BytesMut::new();
+    let is_single = pieces.len() == 1;
     for piece in pieces {
         match piece {
-            RequestPiece::Passthrough(bytes) if only => {
+            RequestPiece::Passthrough(bytes) if is_single => {
                 return vec![RequestPiece::Passthrough(bytes)];
             }
-            RequestPiece::Passthrough(bytes) => through.extend_from_slice(&bytes),
+            RequestPiece::Passthrough(bytes) => passthrough.extend_from_slice(&bytes),
             command @ RequestPiece::Command(_) => {
-                out.extend(take_passthrough(&mut through));
+                out.extend(take_passthrough(&mut passthrough));
                 out.push(command);
             }
         }
     }
-    out.extend(take_passthrough(&mut through));
+    out.extend(take_passthrough(&mut passthrough));
     out
 }
 
-fn take_passthrough(through: &mut BytesMut) -> Option<RequestPiece> {
-    (!through.is_empty()).then(|| RequestPiece::Passthrough(through.split().freeze()))
+fn take_passthrough(passthrough: &mut BytesMut) -> Option<RequestPiece> {
+    (!passthrough.is_empty()).then(|| RequestPiece::Passthrough(passthrough.split().freeze()))
 }
 
 /// The state that follows a header line such as `*3` or `$5`.

@@ -34,18 +34,18 @@ fn listing(
     lang: Lang,
     notes: &Notes,
 ) -> Result<Listing, String> {
-    let (mut listing, mut unread) = (Listing::default(), Vec::new());
+    let (mut listing, mut warnings) = (Listing::default(), Vec::new());
     listing.server = server;
     for path in paths {
-        let one = Listing::read(&text(path)?);
+        let file_listing = Listing::read(&text(path)?);
         // With several files, a note's line number needs the file's name.
         let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
-        unread.extend(one.pasted.notes.iter().map(|note| format!("{file}{}", note.message(lang))));
-        listing.join(one);
+        warnings.extend(file_listing.pasted.notes.iter().map(|note| format!("{file}{}", note.message(lang))));
+        listing.join(file_listing);
     }
     let summary = Summary::of(&listing.pasted).map(|summary| summary.message(lang));
     summary.iter().for_each(|line| notes.add(Severity::Hint, line.clone()));
-    unread.into_iter().for_each(|line| notes.add(Severity::Warning, line));
+    warnings.into_iter().for_each(|line| notes.add(Severity::Warning, line));
     summary.map(|_| listing).ok_or_else(|| Summary::empty_message(lang))
 }
 
@@ -69,10 +69,10 @@ fn text(path: &str) -> Result<String, String> {
     let mut bytes = Vec::new();
     // Read one character more than the parser accepts, so that it detects the excess. UTF-16 needs two bytes for each,
     // and for its byte order mark.
-    let most = 2 * (paste::MAX_TEXT_BYTES as u64 + 2);
+    let max_bytes = 2 * (paste::MAX_TEXT_BYTES as u64 + 2);
     let read = match path {
-        "-" => io::stdin().take(most).read_to_end(&mut bytes),
-        path => fs::File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes)),
+        "-" => io::stdin().take(max_bytes).read_to_end(&mut bytes),
+        path => fs::File::open(path).and_then(|file| file.take(max_bytes).read_to_end(&mut bytes)),
     };
     read.map_err(|error| format!("{path}: {error}"))?;
     // A terminal's log may hold binary data between the lines that matter.

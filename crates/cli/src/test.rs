@@ -143,11 +143,11 @@ fn test_article(
         article::run(path, &projects, default_name, options)?;
     let mut changes: Vec<_> = mismatches.iter().flatten().collect();
     changes.sort_by_key(|it| it.command.line);
-    let different = changes.iter().filter(|it| it.is_failure()).count();
+    let mismatch_count = changes.iter().filter(|it| it.is_failure()).count();
     let (passed, unchecked) = (passed + elements.passed, unchecked + elements.unchecked);
-    let broken = elements.failures.len();
+    let failed_elements = elements.failures.len();
     warnings.extend(elements.warnings);
-    if passed + changes.len() + broken + unchecked == 0 && (options.update || uncompared == 0) {
+    if passed + changes.len() + failed_elements + unchecked == 0 && (options.update || uncompared == 0) {
         return Ok(Outcome::NothingToTest(
             "no block shows output; give the commands a prompt, such as `> `, and run --update",
         ));
@@ -157,11 +157,11 @@ fn test_article(
     }
     warnings.sort_by_key(|(line, _)| *line);
     // Later output may depend on a command that failed, so nothing is updated then.
-    let updates = options.update && changes.iter().all(|it| it.update_error.is_none());
-    if updates && !changes.is_empty() {
+    let should_update = options.update && changes.iter().all(|it| it.update_error.is_none());
+    if should_update && !changes.is_empty() {
         update::write(path, text, document, &changes)?;
     }
-    let mut report: String = if updates {
+    let mut report: String = if should_update {
         changes.iter().map(|it| it.report(path) + "\n").collect()
     } else {
         mismatches.iter().map(|it| diff::report_failures(path, it, options.update)).collect()
@@ -172,13 +172,13 @@ fn test_article(
     for (line, warning) in warnings {
         report += &format!("{}:{}: warning: {warning}\n", path.display(), line + 1);
     }
-    let counts = match (updates, broken) {
-        (true, 0) => format!("{different} updated"),
-        (true, _) => format!("{different} updated, {broken} failed"),
-        (false, _) => format!("{} failed", different + broken),
+    let counts = match (should_update, failed_elements) {
+        (true, 0) => format!("{mismatch_count} updated"),
+        (true, _) => format!("{mismatch_count} updated, {failed_elements} failed"),
+        (false, _) => format!("{} failed", mismatch_count + failed_elements),
     };
     report += &format!("{}: {passed} passed, {counts}", path.display());
-    let waits = changes.iter().filter(|it| updates && it.wait_comment.is_some()).count();
+    let waits = changes.iter().filter(|it| should_update && it.wait_comment.is_some()).count();
     if 0 < waits {
         report += &format!(", {waits} {} written", if waits == 1 { "wait" } else { "waits" });
     }
@@ -188,7 +188,7 @@ fn test_article(
     if 0 < unchecked {
         report += &format!(", {unchecked} not checked");
     }
-    Ok(if broken == 0 && (updates || different == 0) {
+    Ok(if failed_elements == 0 && (should_update || mismatch_count == 0) {
         Outcome::Passed(report)
     } else {
         Outcome::Failed(report)

@@ -61,30 +61,30 @@ impl Status {
     }
 }
 
-/// Prints the result, and then the remarks on the input.
+/// Prints the result, and then the notes on the input.
 pub(crate) fn run(options: &WhatIfOptions) -> ExitCode {
-    let mut diagnosed = DiagnosisOutput::default();
-    let (said, status) = match analyse(options, &mut diagnosed) {
+    let mut diagnosis_output = DiagnosisOutput::default();
+    let (printed, status) = match analyse(options, &mut diagnosis_output) {
         Ok((output, status)) => {
             // Only a script can end an outage that the cluster begins with.
-            let stays_down = diagnosed.findings.is_down() && options.during.is_none();
+            let stays_down = diagnosis_output.findings.is_down() && options.during.is_none();
             let status = if stays_down { Status::Failed } else { status };
-            let output = diagnosed.add_to(output, matches!(status, Status::Passed));
+            let output = diagnosis_output.add_to(output, matches!(status, Status::Passed));
             terminal::print_verbatim(&output);
             (if options.format == Format::Text { output } else { String::new() }, status)
         }
         Err(Failure::Analysis(error)) => {
-            diagnosed.print_error(&error, options);
-            (error.message(options.lang), without_verdict(&error, &diagnosed.json, options))
+            diagnosis_output.print_error(&error, options);
+            (error.message(options.lang), without_verdict(&error, &diagnosis_output.json, options))
         }
         Err(Failure::Other(message)) => {
-            // Print the remarks first, since they explain what is wrong with the input.
+            // Print the notes first, since they explain what is wrong with the input.
             printing::print_notes(options, &message);
             terminal::warn(&message);
             (message, Status::NoVerdict)
         }
     };
-    printing::print_notes(options, &said);
+    printing::print_notes(options, &printed);
     ExitCode::from(status as u8)
 }
 
@@ -111,22 +111,22 @@ fn without_verdict(
 /// Runs the requested analysis. Returns the output that is still to be printed, and the exit status.
 fn analyse(
     options: &WhatIfOptions,
-    diagnosed: &mut DiagnosisOutput,
+    diagnosis_output: &mut DiagnosisOutput,
 ) -> Result<(String, Status), Failure> {
     let seeds = parse_seeds(&options.seeds)?;
     let mut thresholds =
         Thresholds::parse(options.max_downtime.as_deref().unwrap_or_default(), "")?;
     thresholds.max_lost_writes = options.max_lost_writes;
     options.save_fix.as_deref().map_or(Ok(()), output::check_named)?;
-    let input = cluster::read(options, &mut diagnosed.findings.outage);
-    // A comparison gives no pass that a project error could prevent, so its errors stay ordinary remarks.
+    let input = cluster::read(options, &mut diagnosis_output.findings.outage);
+    // A comparison gives no pass that a project error could prevent, so its errors stay ordinary notes.
     if !matches!(options.tool, Tool::Compare { .. }) {
-        diagnosed.findings.errors = options.notes.take_errors();
+        diagnosis_output.findings.errors = options.notes.take_errors();
     }
-    let error = project_error(&diagnosed.findings.errors);
+    let error = project_error(&diagnosis_output.findings.errors);
     // Findings that only put the cluster at risk are left to the report.
-    if error.is_some() || diagnosed.findings.is_down() {
-        diagnosed.print(options);
+    if error.is_some() || diagnosis_output.findings.is_down() {
+        diagnosis_output.print(options);
     }
     let (cluster, script) = input.map_err(|failure| match (failure, error) {
         (Failure::Analysis(Error::NoCluster), Some(error)) => error.into(),
@@ -138,38 +138,38 @@ fn analyse(
     })?;
     if let Some(script) = script {
         let rehearsal = Rehearsal::new(cluster, seeds, script)?.with_thresholds(thresholds);
-        return rehearse(rehearsal, diagnosed, options);
+        return rehearse(rehearsal, diagnosis_output, options);
     }
     match &options.tool {
         &Tool::Check { pairs, isolates, fix } => {
             // If the listing lacks the facts that remedies need, a fix would be a guess too, so none is searched for.
-            let outage = diagnosed.findings.outage.as_ref().filter(|it| it.is_down());
+            let outage = diagnosis_output.findings.outage.as_ref().filter(|it| it.is_down());
             let fixes =
                 fix.runs(is_large_cluster(&cluster)) && outage.is_none_or(Outage::can_try_remedies);
             let report = Report::new(cluster, seeds, pairs)?.with_thresholds(thresholds);
             let report = if isolates { report } else { report.without_isolation() };
             let report = if options.every_case { report.without_sharing() } else { report };
             let report = report.with_faults(&options.also.join(","))?.with_only(&options.cases)?;
-            check(if fixes { report.with_fix() } else { report }, diagnosed, options)
+            check(if fixes { report.with_fix() } else { report }, diagnosis_output, options)
         }
         Tool::Compare { vary, case, pause } => {
             compare(cluster, seeds, [vary, case, pause], options)
         }
         Tool::Search { goal, faults, page } => {
-            search(Search::new(cluster, seeds, goal, faults)?, page, diagnosed, options)
+            search(Search::new(cluster, seeds, goal, faults)?, page, diagnosis_output, options)
         }
     }
 }
 
-/// Runs an analysis until it is done or `goes_on` returns false.
+/// Runs an analysis until it is done or `keep_going` returns false.
 fn start<A: Analysis + Send>(
     analysis: &mut A,
     options: &WhatIfOptions,
-    goes_on: impl Fn(&A) -> bool + Sync,
+    keep_going: impl Fn(&A) -> bool + Sync,
 ) -> Result<(), Failure> {
     let pool = threads::pool(options.threads)?;
     threads::announce(analysis, &pool);
-    threads::run_while(&pool, analysis, goes_on);
+    threads::run_while(&pool, analysis, keep_going);
     analysis.error().map_or(Ok(()), |error| Err(error.clone().into()))
 }
 
@@ -179,12 +179,12 @@ fn finish(analysis: &mut (impl Analysis + Send), options: &WhatIfOptions) -> Res
 
 fn check(
     mut report: Report,
-    diagnosed: &DiagnosisOutput,
+    diagnosis_output: &DiagnosisOutput,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
     let (folder, layout) = (record_folder(options)?, printing::layout(options));
     // After findings, the cases only decide the exit status, unless more was asked for.
-    let is_shown = !diagnosed.is_printed || options.verbose || options.save_fix.is_some();
+    let is_shown = !diagnosis_output.is_printed || options.verbose || options.save_fix.is_some();
     let is_full_text = is_shown && printing::is_full_text(options);
     let is_json = options.format == Format::Json;
     // The cases always run. The trials of client options run too if only the headline is printed, because it names
@@ -193,19 +193,19 @@ fn check(
         Stage::ClientOptions => !is_full_text || it.passes(),
         stage => stage == Stage::Cases,
     })?;
-    diagnosed.check_pass(report.passes())?;
+    diagnosis_output.check_pass(report.passes())?;
     if let Some(path) = options.save_fix.as_ref().filter(|_| report.passes()) {
         save_fix(&report, path)?;
     }
     if is_full_text {
         // What is wrong now comes before what a failure would do.
-        let present =
-            diagnosed.findings.present_problem(options.lang).filter(|_| !diagnosed.is_printed);
-        let present = present
+        let problem =
+            diagnosis_output.findings.present_problem(options.lang).filter(|_| !diagnosis_output.is_printed);
+        let problem = problem
             .map(|it| terminal::wrapped(&it).trim_end().to_owned() + "\n")
             .unwrap_or_default();
         printing::print_result(options, ResultKind::of(report.passes()), |lines| {
-            present.clone() + &layout.report(&report, lines.saturating_sub(present.lines().count()))
+            problem.clone() + &layout.report(&report, lines.saturating_sub(problem.lines().count()))
         });
     } else if is_shown {
         printing::print_headline(options, &report_headline(options.lang, &report));
@@ -258,14 +258,14 @@ fn save_fix(report: &Report, path: &Path) -> Result<(), String> {
 
 fn rehearse(
     rehearsal: Rehearsal,
-    diagnosed: &DiagnosisOutput,
+    diagnosis_output: &DiagnosisOutput,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
     let rehearsal = if options.undisturbed { rehearsal.without_failures() } else { rehearsal };
     let mut rehearsal = if options.every_case { rehearsal.without_sharing() } else { rehearsal };
     let folder = record_folder(options)?;
     finish(&mut rehearsal, options)?;
-    diagnosed.check_pass(rehearsal.passes())?;
+    diagnosis_output.check_pass(rehearsal.passes())?;
     if printing::is_full_text(options) {
         printing::print_result(options, ResultKind::of(rehearsal.passes()), |lines| {
             printing::layout(options).rehearsal(&rehearsal, lines)
@@ -340,12 +340,12 @@ fn compare(
 fn search(
     mut search: Search,
     page: &str,
-    diagnosed: &DiagnosisOutput,
+    diagnosis_output: &DiagnosisOutput,
     options: &WhatIfOptions,
 ) -> Result<(String, Status), Failure> {
     options.record.as_deref().map_or(Ok(()), output::check_named)?;
     finish(&mut search, options)?;
-    diagnosed.check_pass(!search.has_hit())?;
+    diagnosis_output.check_pass(!search.has_hit())?;
     let recording = search.recording();
     if let Some((recording, path)) = recording.as_ref().zip(options.record.as_ref()) {
         output::write_named(path, &recording.to_json())?;

@@ -133,15 +133,15 @@ struct Collector {
 
 impl Log for Collector {
     fn entry(&mut self, entry: Entry) {
-        let is_news = match &entry.kind {
+        let is_cluster_event = match &entry.kind {
             EntryKind::Container(_) | EntryKind::Server(_) | EntryKind::KeysAdded { .. } => true,
             EntryKind::Action(action) => action.is_fault(),
             _ => false,
         };
-        self.ports_may_have_changed |= is_news;
+        self.ports_may_have_changed |= is_cluster_event;
         self.has_new_addresses |= matches!(entry.action(), Some(Action::NewAddress(_)));
         self.programs.collect_output(&entry);
-        if is_news || matches!(entry.kind, EntryKind::Write(_)) {
+        if is_cluster_event || matches!(entry.kind, EntryKind::Write(_)) {
             self.story_entries.push(entry.clone());
         }
         let is_printed = match (self.print_mode, &entry.kind) {
@@ -169,8 +169,8 @@ impl Log for Collector {
     fn connection_reset(&mut self, client: ClientId) {
         self.reset.insert(client);
     }
-    fn hung_up(&mut self, client: ClientId, cut: bool) {
-        self.disconnected.push((client, cut));
+    fn hung_up(&mut self, client: ClientId, is_mid_reply: bool) {
+        self.disconnected.push((client, is_mid_reply));
     }
 }
 
@@ -300,8 +300,8 @@ impl Simulation {
                 self.poll_packet_waiters();
             }
             if handled % EVENTS_PER_CLOCK_CHECK == 0 && TIME_SLICE < began.elapsed() {
-                let late = due.micros_since(self.world.now()) as f64 / 1e6 / self.clock.speed();
-                if MAX_LAG.as_secs_f64() < late {
+                let lag_s = due.micros_since(self.world.now()) as f64 / 1e6 / self.clock.speed();
+                if MAX_LAG.as_secs_f64() < lag_s {
                     self.clock = PacedClock::start(self.world.now(), self.clock.speed());
                 }
                 return;
@@ -376,45 +376,45 @@ impl Simulation {
         }
     }
 
-    /// Replies to `client` when `catch` matches a packet, or with an error at `until`.
-    pub(crate) fn wait_for_packet(&mut self, client: ClientId, catch: PacketWait, until: Time) {
-        self.packet_waiters.push((client, catch, until));
+    /// Replies to `client` when `packet_wait` matches a packet, or with an error at `until`.
+    pub(crate) fn wait_for_packet(&mut self, client: ClientId, packet_wait: PacketWait, until: Time) {
+        self.packet_waiters.push((client, packet_wait, until));
         self.poll_packet_waiters();
     }
 
     /// Checks whether an awaited packet is in flight, and replies to the clients whose wait is over.
     fn poll_packet_waiters(&mut self) {
-        for (client, catch, until) in std::mem::take(&mut self.packet_waiters) {
-            match catch.action_if_in_flight(&self.world) {
-                Some((action, said)) => {
-                    let done = self.apply_action(&action);
-                    let refused = |why: Refusal| commands::error(&why.to_string());
-                    let reply = done.map_or_else(refused, |_| commands::lines(&said));
+        for (client, packet_wait, until) in std::mem::take(&mut self.packet_waiters) {
+            match packet_wait.action_if_in_flight(&self.world) {
+                Some((action, text)) => {
+                    let result = self.apply_action(&action);
+                    let error_reply = |refusal: Refusal| commands::error(&refusal.to_string());
+                    let reply = result.map_or_else(error_reply, |_| commands::lines(&text));
                     self.collector.queue_reply(client, &reply);
                 }
                 None if until < self.world.now() => {
                     self.collector
                         .queue_reply(client, &commands::error("no such packet within a minute"));
                 }
-                None => self.packet_waiters.push((client, catch, until)),
+                None => self.packet_waiters.push((client, packet_wait, until)),
             }
         }
     }
 
     /// Applies and records an action, and runs the events that it causes at this moment.
     pub(crate) fn apply_action(&mut self, action: &Action) -> Result<ActionResult, Refusal> {
-        let done = self.recorder.apply_action(&mut self.world, action, &mut self.collector);
+        let result = self.recorder.apply_action(&mut self.world, action, &mut self.collector);
         self.service_history.sample(&self.world);
         if std::mem::take(&mut self.collector.has_new_addresses) {
             self.translate_new_addresses();
         }
-        done
+        result
     }
 
     /// The stories of the failures so far, brought up to date.
     pub(crate) fn stories(&mut self) -> &Stories {
-        let fresh = std::mem::take(&mut self.collector.story_entries);
-        self.stories.read(&self.world, &fresh, &self.service_history.list);
+        let new_entries = std::mem::take(&mut self.collector.story_entries);
+        self.stories.read(&self.world, &new_entries, &self.service_history.list);
         // Keep the last sample, since the next change is relative to it.
         let last = self.service_history.list.len().saturating_sub(1);
         self.service_history.list.drain(..last);
@@ -443,14 +443,14 @@ impl Simulation {
         for (from, printed) in self.collector.programs.take_replies(&self.world) {
             self.collector.queue_reply(from, &Reply::bulk(printed));
         }
-        for (client, said) in std::mem::take(&mut self.collector.replies) {
+        for (client, bytes) in std::mem::take(&mut self.collector.replies) {
             let Some(&socket) = self.sockets.get(&client) else { continue };
             let Some(connection) = self.connections.get(&socket) else { continue };
-            connection.replies.unsent_bytes.fetch_add(said.len(), Ordering::Relaxed);
+            connection.replies.unsent_bytes.fetch_add(bytes.len(), Ordering::Relaxed);
             // The connection may already be closed.
-            _ = connection.replies.sender.send(said.into());
+            _ = connection.replies.sender.send(bytes.into());
         }
-        for (client, cut) in std::mem::take(&mut self.collector.disconnected) {
+        for (client, is_mid_reply) in std::mem::take(&mut self.collector.disconnected) {
             let is_reset = self.collector.reset.remove(&client);
             // A line that stops the server of its own connection still gets its reply.
             if self.collector.programs.has_pending_reply(client) {
@@ -460,7 +460,7 @@ impl Simulation {
             let Some(socket) = self.sockets.remove(&client) else { continue };
             let Some(connection) = self.connections.remove(&socket) else { continue };
             connection.replies.is_reset.store(is_reset, Ordering::Release);
-            if cut {
+            if is_mid_reply {
                 connection.replies.abort.notify_one();
             }
         }

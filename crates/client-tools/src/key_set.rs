@@ -271,9 +271,9 @@ impl Builder {
                     parts.into_iter().map(|it| (it.count(), Term::Pattern(it))).collect()
                 }
             };
-            for (keys, part) in parts {
+            for (key_count, part) in parts {
                 self.terms.push((count as u32, part));
-                count += keys;
+                count += key_count;
             }
         }
         self.duplicates = self.duplicates.saturating_add((self.count - count) as u32);

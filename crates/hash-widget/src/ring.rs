@@ -49,14 +49,15 @@ extern "C" fn lay_out_keys(radius: f64, band: f64) -> usize {
     MARKS.with_borrow(Vec::len)
 }
 
+/// The number of keys in the slots `first..=last`.
 fn count(slots: &[(Slot, u32)], first: u16, last: u16) -> u32 {
     let rest = &slots[slots.partition_point(|it| it.0.number() < first)..];
     rest.iter().take_while(|it| it.0.number() <= last).map(|it| it.1).sum()
 }
 
 fn marks(slots: &[(Slot, u32)], ranges: &[(u16, u32)], area: KeyArea) -> Vec<Mark> {
-    let all = count(slots, 0, Slot::COUNT - 1);
-    let crowded = crowded_slots(all, |first, last| count(slots, first.number(), last.number()));
+    let all_keys = count(slots, 0, Slot::COUNT - 1);
+    let crowded = crowded_slots(all_keys, |first, last| count(slots, first.number(), last.number()));
     let others: Vec<_> = slots.iter().copied().filter(|it| !crowded.contains(&it.0)).collect();
     let total = count(&others, 0, Slot::COUNT - 1);
     let column = |edges: &[u16]| {
@@ -65,7 +66,7 @@ fn marks(slots: &[(Slot, u32)], ranges: &[(u16, u32)], area: KeyArea) -> Vec<Mar
     };
     let edges = area.edges(ranges, total <= MAX_DOTS);
     let columns: Vec<_> = edges.windows(2).map(column).filter(|it| 0 < it.keys).collect();
-    let most = columns.iter().map(|it| it.keys).max().unwrap_or(1);
+    let max_keys = columns.iter().map(|it| it.keys).max().unwrap_or(1);
     let mark = |first: u16, last: u16, (depth, length, width): (f64, f64, f64)| Mark {
         slot: first.midpoint(last),
         angle: column_angle(first, last),
@@ -73,7 +74,7 @@ fn marks(slots: &[(Slot, u32)], ranges: &[(u16, u32)], area: KeyArea) -> Vec<Mar
         length,
         width,
     };
-    let (stacks, bars) = (area.stacks(total, most), area.bars(most));
+    let (stacks, bars) = (area.stacks(total, max_keys), area.bars(max_keys));
     let tip = |column: &Column| match stacks {
         Some(stacks) => stacks.pitch * (f64::from(column.keys) - 0.5),
         None => (bars.per_key * f64::from(column.keys)).max(MIN_SEGMENT),

@@ -54,7 +54,7 @@ pub fn deadline(now: Time, word: &[u8]) -> Result<Option<Time>, CommandError> {
 /// empty.
 pub fn clamp_range(start: i64, end: i64, len: usize) -> Option<std::ops::Range<usize>> {
     let len = len as i64;
-    let from_end = |place: i64| if place < 0 { (len + place).max(0) } else { place };
+    let from_end = |index: i64| if index < 0 { (len + index).max(0) } else { index };
     let end = if end < 0 { len + end } else { end.min(len - 1) };
     let start = from_end(start);
     if end < 0 || end < start || len <= start {
@@ -70,7 +70,7 @@ pub fn clamp_byte_range(start: i64, end: i64, len: usize) -> Option<std::ops::Ra
     if start < 0 && end < start {
         return None;
     }
-    let from_end = |place: i64| if place < 0 { (len as i64 + place).max(0) } else { place };
+    let from_end = |index: i64| if index < 0 { (len as i64 + index).max(0) } else { index };
     clamp_range(from_end(start), from_end(end), len)
 }
 

@@ -138,7 +138,7 @@ impl<'a> Db<'a> {
         let mut commands = self.deleted;
         if 0 < self.changes || self.force_propagation {
             match self.rewritten {
-                Some(others) => commands.extend(others),
+                Some(replacements) => commands.extend(replacements),
                 None => commands.push(command.clone()),
             }
         }
@@ -240,18 +240,18 @@ impl<'a> Db<'a> {
     }
     /// Whether `key` exists. Counts a hit or a miss, and publishes `keymiss` on a miss.
     pub fn look_up(&mut self, key: &Bytes) -> bool {
-        let there = self.look_up_quietly(key);
-        if !there {
+        let exists = self.look_up_quietly(key);
+        if !exists {
             self.notify("keymiss", key);
         }
-        there
+        exists
     }
     /// Like `look_up`, without the `keymiss` notification.
     pub fn look_up_quietly(&mut self, key: &Bytes) -> bool {
-        let there = self.has(key);
-        self.lookups.hits += u64::from(there);
-        self.lookups.misses += u64::from(!there);
-        there
+        let exists = self.has(key);
+        self.lookups.hits += u64::from(exists);
+        self.lookups.misses += u64::from(!exists);
+        exists
     }
     /// Stops counting hits and misses for the rest of the command, which has already looked up its keys.
     pub fn stop_counting_lookups(&mut self) {
@@ -259,15 +259,15 @@ impl<'a> Db<'a> {
     }
     /// Runs `look` without counting hits and misses, for keys that were already looked up.
     pub fn without_counting_lookups<T>(&mut self, look: impl FnOnce(&mut Db<'a>) -> T) -> T {
-        let counts = std::mem::replace(&mut self.counts_lookups, false);
-        let seen = look(self);
-        self.counts_lookups = counts;
-        seen
+        let was_counting = std::mem::replace(&mut self.counts_lookups, false);
+        let result = look(self);
+        self.counts_lookups = was_counting;
+        result
     }
     /// The value of `key`, of any type.
     pub fn value(&mut self, key: &Bytes) -> Option<&Value> {
-        let there = if self.counts_lookups { self.look_up(key) } else { self.has(key) };
-        if !there {
+        let exists = if self.counts_lookups { self.look_up(key) } else { self.has(key) };
+        if !exists {
             return None;
         }
         self.keys.get(key).map(|entry| &entry.value)
@@ -331,14 +331,14 @@ impl<'a> Db<'a> {
     }
     /// Deletes `key`; whether it was there.
     pub fn delete(&mut self, key: &Bytes) -> bool {
-        let there = self.has(key) && self.keys.remove(key).is_some();
-        if there {
+        let exists = self.has(key) && self.keys.remove(key).is_some();
+        if exists {
             self.changed(key);
             self.notify("del", key);
         } else {
             self.keys.log_deletion(key);
         }
-        there
+        exists
     }
     /// Deletes `key` without checking its expiry, for a command that has an empty result to store. In Redis:
     /// `dbDelete`.

@@ -88,9 +88,9 @@ impl Keyspace {
             digest.mix(&DATABASE.to_be_bytes());
         }
         for (key, entry) in self.by_age() {
-            let mut of_key = Digest::default();
-            of_key.mix(key);
-            digest.add(&of_key.mix_value(entry).0);
+            let mut key_digest = Digest::default();
+            key_digest.mix(key);
+            digest.add(&key_digest.mix_value(entry).0);
         }
         digest
     }

@@ -50,6 +50,7 @@ impl GeoPoint {
         self.cell_within(MAX_LATITUDE, steps)
     }
 
+    /// The cell that it lies in, on a grid that spans the latitudes from `-latitude` to `latitude`.
     fn cell_within(self, latitude: f64, steps: u32) -> Cell {
         let cells = f64::from(1u32 << steps);
         let x = (self.longitude + MAX_LONGITUDE) / (2.0 * MAX_LONGITUDE) * cells;
@@ -65,7 +66,7 @@ impl GeoPoint {
     /// The place that a score stands for: the middle of its cell.
     pub fn of_score(score: f64) -> GeoPoint {
         let edges = Cell::of_bits(score as u64).edges();
-        let middle = |low: f64, high: f64, most: f64| ((low + high) / 2.0).clamp(-most, most);
+        let middle = |low: f64, high: f64, limit: f64| ((low + high) / 2.0).clamp(-limit, limit);
         GeoPoint {
             longitude: middle(edges.west, edges.east, MAX_LONGITUDE),
             latitude: middle(edges.south, edges.north, MAX_LATITUDE),
@@ -94,16 +95,16 @@ impl GeoPoint {
 
     /// The bounding box that extends `width` and `height` metres to each side of the point.
     fn bounding_box(self, width: f64, height: f64) -> BoundingBox {
-        let up = (height / EARTH_RADIUS_M).to_degrees();
-        let across =
+        let half_height = (height / EARTH_RADIUS_M).to_degrees();
+        let half_width_at =
             |latitude: f64| (width / EARTH_RADIUS_M / latitude.to_radians().cos()).to_degrees();
-        let wide =
-            across(if self.latitude < 0.0 { self.latitude - up } else { self.latitude + up });
+        let half_width =
+            half_width_at(if self.latitude < 0.0 { self.latitude - half_height } else { self.latitude + half_height });
         BoundingBox {
-            west: self.longitude - wide,
-            south: self.latitude - up,
-            east: self.longitude + wide,
-            north: self.latitude + up,
+            west: self.longitude - half_width,
+            south: self.latitude - half_height,
+            east: self.longitude + half_width,
+            north: self.latitude + half_height,
         }
     }
 
@@ -113,26 +114,26 @@ impl GeoPoint {
         let edges = self.bounding_box(width, height);
         let mut steps = self.steps_for(radius);
         let middle = self.cell(steps);
-        let short = middle.neighbour(0, 1).edges().north < edges.north
+        let falls_short = middle.neighbour(0, 1).edges().north < edges.north
             || middle.neighbour(0, -1).edges().south > edges.south
             || middle.neighbour(1, 0).edges().east < edges.east
             || middle.neighbour(-1, 0).edges().west > edges.west;
-        if 1 < steps && short {
+        if 1 < steps && falls_short {
             steps -= 1;
         }
         let middle = self.cell(steps);
-        let own = middle.edges();
+        let centre_edges = middle.edges();
         const AROUND: [(i32, i32); 8] =
             [(0, 1), (0, -1), (1, 0), (-1, 0), (1, 1), (-1, 1), (1, -1), (-1, -1)];
-        let useful = |&(x, y): &(i32, i32)| {
+        let is_needed = |&(x, y): &(i32, i32)| {
             steps < 2
-                || !(y < 0 && own.south < edges.south
-                    || 0 < y && own.north > edges.north
-                    || x < 0 && own.west < edges.west
-                    || 0 < x && own.east > edges.east)
+                || !(y < 0 && centre_edges.south < edges.south
+                    || 0 < y && centre_edges.north > edges.north
+                    || x < 0 && centre_edges.west < edges.west
+                    || 0 < x && centre_edges.east > edges.east)
         };
         let others =
-            AROUND.iter().filter(|side| useful(side)).map(|&(x, y)| middle.neighbour(x, y));
+            AROUND.iter().filter(|side| is_needed(side)).map(|&(x, y)| middle.neighbour(x, y));
         let mut cells = vec![middle];
         for cell in others {
             if cells.last() != Some(&cell) {
@@ -142,6 +143,7 @@ impl GeoPoint {
         cells
     }
 
+    /// The precision, in bits per coordinate, of the cells in which to search `radius` metres around the point.
     fn steps_for(self, mut radius: f64) -> u32 {
         if radius == 0.0 {
             return MAX_STEPS;
@@ -185,7 +187,7 @@ impl Cell {
 
     fn edges(self) -> BoundingBox {
         let cells = f64::from(1u32 << self.steps);
-        let edge = |at: u32, most: f64| -most + f64::from(at) / cells * (2.0 * most);
+        let edge = |at: u32, limit: f64| -limit + f64::from(at) / cells * (2.0 * limit);
         BoundingBox {
             west: edge(self.x, MAX_LONGITUDE),
             south: edge(self.y, MAX_LATITUDE),

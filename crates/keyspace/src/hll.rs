@@ -90,9 +90,9 @@ impl Hll {
             }
         }
         let Registers::Dense(registers) = &mut self.registers else { return false };
-        let larger = registers[at] < value;
+        let is_raised = registers[at] < value;
         registers[at] = value.max(registers[at]);
-        larger
+        is_raised
     }
     /// Converts to the dense encoding. Returns whether it was sparse.
     pub fn make_dense(&mut self) -> bool {
@@ -133,6 +133,7 @@ impl Hll {
     }
 }
 
+/// Splits every three bytes into four registers of six bits.
 fn unpack(packed: &[u8]) -> Vec<u8> {
     let four = |&[a, b, c]: &[u8; 3]| {
         let word = u32::from_le_bytes([a, b, c, 0]);
@@ -141,6 +142,7 @@ fn unpack(packed: &[u8]) -> Vec<u8> {
     packed.as_chunks::<3>().0.iter().flat_map(four).collect()
 }
 
+/// Joins every four registers of six bits into three bytes.
 fn pack(registers: &[u8]) -> Vec<u8> {
     let three = |four: &[u8; 4]| {
         let word = four.iter().rev().fold(0u32, |word, &one| word << 6 | u32::from(one));

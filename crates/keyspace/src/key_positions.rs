@@ -37,6 +37,7 @@ pub enum KeyPositions {
     Streams,
 }
 
+/// The indices of every `step`th argument from `first`; the argument before `first` says how many.
 fn counted_steps(words: &[Bytes], first: usize, step: usize) -> Vec<usize> {
     let count = first.checked_sub(1).and_then(|at| words.get(at)).map_or(0, |word| atoi(word));
     (first..words.len()).step_by(step).take(usize::try_from(count).unwrap_or(0)).collect()
@@ -62,14 +63,14 @@ impl KeyPositions {
     }
 }
 
-fn counted(words: &[Bytes], count: usize, store: usize) -> Vec<usize> {
-    let room = words.len().saturating_sub(count + 1);
-    let number = words.get(count).map_or(0, |word| atoi(word));
-    let number = usize::try_from(number).unwrap_or(0);
-    if number == 0 || room < number {
+fn counted(words: &[Bytes], count_at: usize, store_at: usize) -> Vec<usize> {
+    let remaining = words.len().saturating_sub(count_at + 1);
+    let key_count = words.get(count_at).map_or(0, |word| atoi(word));
+    let key_count = usize::try_from(key_count).unwrap_or(0);
+    if key_count == 0 || remaining < key_count {
         return Vec::new();
     }
-    (count + 1..count + 1 + number).chain((store != 0).then_some(store)).collect()
+    (count_at + 1..count_at + 1 + key_count).chain((store_at != 0).then_some(store_at)).collect()
 }
 
 /// Skips options from index `at` and returns the index of the first other argument. `values` gives an option's number
@@ -112,8 +113,9 @@ fn radius_target(words: &[Bytes]) -> Option<usize> {
     target
 }
 
+/// The indices of the keys of `MIGRATE`, whose options start at index 6.
 fn migrated(words: &[Bytes]) -> Vec<usize> {
-    let option = |word: &Bytes| {
+    let value_count = |word: &Bytes| {
         if is_keyword(word, "keys") {
             None
         } else if is_keyword(word, "auth") {
@@ -124,19 +126,19 @@ fn migrated(words: &[Bytes]) -> Vec<usize> {
             Some(0)
         }
     };
-    let keys = skip_options(words, 6, option);
+    let keys_at = skip_options(words, 6, value_count);
     match words.get(3) {
-        Some(_) if words.len() <= keys => vec![3],
+        Some(_) if words.len() <= keys_at => vec![3],
         // Giving both a key and `KEYS` is an error, which the command itself reports.
         Some(key) if !key.is_empty() => Vec::new(),
-        Some(_) => (keys + 1..words.len()).collect(),
+        Some(_) => (keys_at + 1..words.len()).collect(),
         None => Vec::new(),
     }
 }
 
 /// A group or a consumer may be called STREAMS, so the options are read one by one.
 fn streams(words: &[Bytes]) -> Vec<usize> {
-    let option = |word: &Bytes| {
+    let value_count = |word: &Bytes| {
         if is_keyword(word, "block") || is_keyword(word, "count") {
             Some(1)
         } else if is_keyword(word, "group") {
@@ -147,10 +149,10 @@ fn streams(words: &[Bytes]) -> Vec<usize> {
             None
         }
     };
-    let at = skip_options(words, 1, option);
+    let at = skip_options(words, 1, value_count);
     if !words.get(at).is_some_and(|word| is_keyword(word, "streams")) {
         return Vec::new();
     }
-    let several = words.len() - (at + 1);
-    if several.is_multiple_of(2) { (at + 1..at + 1 + several / 2).collect() } else { Vec::new() }
+    let remaining = words.len() - (at + 1);
+    if remaining.is_multiple_of(2) { (at + 1..at + 1 + remaining / 2).collect() } else { Vec::new() }
 }

@@ -103,8 +103,8 @@ impl Keyspace {
     }
     /// The keys of `slot`, the most recently added first.
     pub fn slot_keys(&self, slot: Slot) -> impl Iterator<Item = &Bytes> {
-        let all = (slot, Reverse(u64::MAX))..=(slot, Reverse(0));
-        self.bucket(slot).order.range(all).map(|(_, key)| key)
+        let slot_range = (slot, Reverse(u64::MAX))..=(slot, Reverse(0));
+        self.bucket(slot).order.range(slot_range).map(|(_, key)| key)
     }
     /// The first slot at or after `from` that has a key.
     pub fn next_slot(&self, from: Slot) -> Option<Slot> {
@@ -150,7 +150,7 @@ impl Keyspace {
             Arc::make_mut(&mut self.deadlines).insert((at, key.clone()));
         }
         let slot = Slot::of(key);
-        let added = self.added + 1;
+        let sequence_no = self.added + 1;
         let bucket = self.bucket_mut(slot);
         match bucket.keys.get_mut(key) {
             Some(entry) => {
@@ -159,9 +159,9 @@ impl Keyspace {
                 self.track_deadline(slot, key, old, expires);
             }
             None => {
-                bucket.keys.insert(key.clone(), KeyEntry { value, expires, added });
-                bucket.order.insert((slot, Reverse(added)), key.clone());
-                self.added = added;
+                bucket.keys.insert(key.clone(), KeyEntry { value, expires, added: sequence_no });
+                bucket.order.insert((slot, Reverse(sequence_no)), key.clone());
+                self.added = sequence_no;
                 self.len += 1;
                 self.track_stored(slot, key, expires);
             }
@@ -304,13 +304,13 @@ impl Keyspace {
 /// Two keyspaces are equal when they hold the same keys, values and expiry times.
 impl PartialEq for Keyspace {
     fn eq(&self, other: &Keyspace) -> bool {
-        let alike = |(mine, theirs): (&Arc<Bucket>, &Arc<Bucket>)| {
+        let is_equal = |(mine, theirs): (&Arc<Bucket>, &Arc<Bucket>)| {
             Arc::ptr_eq(mine, theirs)
                 || mine.keys.len() == theirs.keys.len()
                     && mine.keys.iter().zip(&theirs.keys).all(|((a, x), (b, y))| {
                         a == b && x.value == y.value && x.expires == y.expires
                     })
         };
-        self.len == other.len && self.buckets.iter().zip(other.buckets.iter()).all(alike)
+        self.len == other.len && self.buckets.iter().zip(other.buckets.iter()).all(is_equal)
     }
 }

@@ -64,13 +64,13 @@ impl LongDouble {
             Some(digits) => (-1, digits),
             None => (1, number.strip_prefix('+').unwrap_or(number)),
         };
-        let (whole, places) = digits.split_once('.').unwrap_or((digits, ""));
-        if !whole.bytes().chain(places.bytes()).all(|c| c.is_ascii_digit()) {
+        let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+        if !whole.bytes().chain(fraction.bytes()).all(|c| c.is_ascii_digit()) {
             return None;
         }
-        let places = &places[..places.len().min(18)];
-        let all = format!("{whole}{places}").parse().ok()?;
-        let value = LongDouble::ratio(all, (places.len() as i32).checked_sub(power)?)?;
+        let fraction = &fraction[..fraction.len().min(18)];
+        let all_digits = format!("{whole}{fraction}").parse().ok()?;
+        let value = LongDouble::ratio(all_digits, (fraction.len() as i32).checked_sub(power)?)?;
         Some(LongDouble { mantissa: sign * value.mantissa, ..value })
     }
 
@@ -87,12 +87,12 @@ impl LongDouble {
         // Scale by the largest power of two that keeps the quotient within 64 bits.
         let mut shift = (divisor.ilog2() + MANTISSA_BITS) as i32 - digits.ilog2() as i32;
         loop {
-            let (over, under) = if shift < 0 {
+            let (numerator, denominator) = if shift < 0 {
                 (digits, divisor.checked_shl(shift.unsigned_abs())?)
             } else {
                 (digits.checked_mul(1u128.checked_shl(shift as u32)?)?, divisor)
             };
-            let quotient = round(over, under);
+            let quotient = round(numerator, denominator);
             if quotient < 1 << MANTISSA_BITS {
                 return Some(LongDouble { mantissa: quotient as i128, exponent: -shift });
             }
@@ -112,36 +112,36 @@ impl LongDouble {
             if one.exponent < other.exponent { (other, one) } else { (one, other) }
         };
         let (high, low) = ordered(self, other);
-        let far = i64::from(MANTISSA_BITS) - 2 < i64::from(high.exponent - low.exponent);
-        let (high, low) = ordered(high, if far { low.without_zeros() } else { low });
-        let apart = (high.exponent - low.exponent) as u32;
-        if high.mantissa == 0 || MANTISSA_BITS - 2 < apart && low.mantissa != 0 {
+        let is_far_apart = i64::from(MANTISSA_BITS) - 2 < i64::from(high.exponent - low.exponent);
+        let (high, low) = ordered(high, if is_far_apart { low.without_zeros() } else { low });
+        let exponent_gap = (high.exponent - low.exponent) as u32;
+        if high.mantissa == 0 || MANTISSA_BITS - 2 < exponent_gap && low.mantissa != 0 {
             return if high.mantissa == 0 { low } else { high };
         }
         let sum =
-            if low.mantissa == 0 { high.mantissa } else { (high.mantissa << apart) + low.mantissa };
+            if low.mantissa == 0 { high.mantissa } else { (high.mantissa << exponent_gap) + low.mantissa };
         let exponent = if low.mantissa == 0 { high.exponent } else { low.exponent };
-        let extra = (u128::BITS - sum.unsigned_abs().leading_zeros()).saturating_sub(MANTISSA_BITS);
-        let size = round(sum.unsigned_abs(), 1 << extra) as i128;
-        LongDouble { mantissa: sum.signum() * size, exponent: exponent + extra as i32 }
+        let excess_bits = (u128::BITS - sum.unsigned_abs().leading_zeros()).saturating_sub(MANTISSA_BITS);
+        let magnitude = round(sum.unsigned_abs(), 1 << excess_bits) as i128;
+        LongDouble { mantissa: sum.signum() * magnitude, exponent: exponent + excess_bits as i32 }
     }
 }
 
-/// Divides `over` by `under`, rounding to the nearest integer and ties to even.
-fn round(over: u128, under: u128) -> u128 {
-    let (quotient, rest) = (over / under, over % under);
-    let half = under - rest;
-    quotient + u128::from(half < rest || half == rest && quotient % 2 == 1)
+/// Divides `numerator` by `denominator`, rounding to the nearest integer and ties to even.
+fn round(numerator: u128, denominator: u128) -> u128 {
+    let (quotient, remainder) = (numerator / denominator, numerator % denominator);
+    let distance_up = denominator - remainder;
+    quotient + u128::from(distance_up < remainder || distance_up == remainder && quotient % 2 == 1)
 }
 
 impl std::fmt::Display for LongDouble {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let size = self.mantissa.unsigned_abs();
-        let below = (-self.exponent).clamp(0, 127) as u32;
-        let above = self.exponent.clamp(0, 63) as u32;
-        let (whole, rest) = ((size << above) >> below, size & ((1 << below) - 1));
+        let magnitude = self.mantissa.unsigned_abs();
+        let right_shift = (-self.exponent).clamp(0, 127) as u32;
+        let left_shift = self.exponent.clamp(0, 63) as u32;
+        let (whole, rest) = ((magnitude << left_shift) >> right_shift, magnitude & ((1 << right_shift) - 1));
         let places = match rest.checked_mul(ONE) {
-            Some(places) if above == 0 => round(places, 1 << below),
+            Some(places) if left_shift == 0 => round(places, 1 << right_shift),
             _ => 0,
         };
         let (whole, places) = if places == ONE { (whole + 1, 0) } else { (whole, places) };

@@ -164,9 +164,9 @@ impl Hash {
     /// Sets a field and returns whether it is new.
     pub fn set(&mut self, field: Bytes, value: Bytes) -> bool {
         self.large |= LISTPACK_VALUE < field.len() || LISTPACK_VALUE < value.len();
-        let fresh = self.fields.insert(field, value).is_none();
+        let is_new = self.fields.insert(field, value).is_none();
         self.large |= HASH_ENTRIES < self.fields.len();
-        fresh
+        is_new
     }
 }
 
@@ -183,7 +183,7 @@ impl Set {
     pub fn insert(&mut self, member: Bytes) -> bool {
         let integer = strict_integer(&member);
         self.hashed |= integer.is_none();
-        let fresh = match self.members.contains(&member) {
+        let is_new = match self.members.contains(&member) {
             true => false,
             false if self.hashed => self.members.insert(member),
             false => {
@@ -193,7 +193,7 @@ impl Set {
             }
         };
         self.hashed |= INTSET_ENTRIES < self.members.len();
-        fresh
+        is_new
     }
     /// Removes a member and returns whether it was present.
     pub fn remove(&mut self, member: &[u8]) -> bool {

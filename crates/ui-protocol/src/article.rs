@@ -80,13 +80,13 @@ impl Article {
     /// Parses the query parameters of a URL; `None` if they have no `embed`. Unknown parameters are ignored, since they
     /// may be meant for a later version.
     pub fn read(pairs: &[(String, String)]) -> Option<Article> {
-        let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, value)| value);
+        let value = |name: &str| pairs.iter().find(|(key, _)| key == name).map(|(_, value)| value);
         value("embed")?;
         let text = |name: &str| value(name).cloned().unwrap_or_default();
         let panels = text("panels");
-        let unnamed = |control: &Control| {
+        let is_unlisted = |control: &Control| {
             value("controls")
-                .is_some_and(|all| all.split([',', ' ']).all(|one| one != control.name()))
+                .is_some_and(|listed| listed.split([',', ' ']).all(|entry| entry != control.name()))
         };
         Some(Article {
             lab: text("lab"),
@@ -103,7 +103,7 @@ impl Article {
             at: text("at"),
             lesson: text("lesson"),
             is_ring_only: text("view") == "ring",
-            hidden_controls: Control::ALL.into_iter().filter(unnamed).collect(),
+            hidden_controls: Control::ALL.into_iter().filter(is_unlisted).collect(),
         })
     }
     /// Applies the embed's language and theme to the page.

@@ -11,7 +11,7 @@ pub const LINK_PREFIXES: [&str; 6] =
 
 /// Whether a text contains such a link.
 pub fn has_link(text: &str) -> bool {
-    LINK_PREFIXES.iter().any(|mark| text.contains(mark))
+    LINK_PREFIXES.iter().any(|prefix| text.contains(prefix))
 }
 
 /// Begins a fragment that holds options that are private or too long for the query. A link may follow them after `&`.
@@ -40,13 +40,13 @@ pub fn options<'a>(query: &'a str, fragment: &'a str) -> Vec<&'a str> {
     let pairs = |text: &'a str| text.split('&').filter(|it| !it.is_empty());
     let name = |pair: &'a str| pair.split('=').next();
     let mut moved: Vec<&str> = pairs(split_fragment(fragment).0).collect();
-    let mut all = Vec::new();
+    let mut query_pairs = Vec::new();
     for pair in pairs(query.trim_start_matches('?')) {
-        let own =
+        let moved_ix =
             moved.iter().position(|it| name(it) == name(pair)).filter(|_| pair.ends_with('='));
-        all.push(own.map_or(pair, |at| moved.remove(at)));
+        query_pairs.push(moved_ix.map_or(pair, |at| moved.remove(at)));
     }
-    [all, moved].concat()
+    [query_pairs, moved].concat()
 }
 
 /// The URL with key names, and the long values of a long query, in its fragment. The options' names stay, for the scripts
@@ -55,7 +55,7 @@ pub fn with_short_query(url: &str) -> String {
     let (before, link) = url.split_once('#').unwrap_or((url, ""));
     let Some((page, query)) = before.split_once('?') else { return url.to_owned() };
     let is_long = |value: &str| MAX_QUERY_BYTES < query.len() && MAX_VALUE_BYTES < value.len();
-    let (mut kept, mut moved) = (Vec::new(), Vec::new());
+    let (mut in_query, mut in_fragment) = (Vec::new(), Vec::new());
     for pair in query.split('&') {
         match pair.split_once('=') {
             // `www/poster.js` reads the sketch from the query.
@@ -63,17 +63,17 @@ pub fn with_short_query(url: &str) -> String {
                 if is_long(value) && name != "sketch"
                     || PRIVATE_OPTIONS.contains(&name) && !value.is_empty() =>
             {
-                kept.push(&pair[..=name.len()]);
-                moved.push(pair);
+                in_query.push(&pair[..=name.len()]);
+                in_fragment.push(pair);
             }
-            _ => kept.push(pair),
+            _ => in_query.push(pair),
         }
     }
-    if moved.is_empty() {
+    if in_fragment.is_empty() {
         return url.to_owned();
     }
-    moved.extend((!link.is_empty()).then_some(link));
-    format!("{page}?{}{OPTIONS_PREFIX}{}", kept.join("&"), moved.join("&"))
+    in_fragment.extend((!link.is_empty()).then_some(link));
+    format!("{page}?{}{OPTIONS_PREFIX}{}", in_query.join("&"), in_fragment.join("&"))
 }
 
 /// The link in an address, from `#` on, as it was before a mail or chat program encoded it or moved it into the query.
@@ -81,15 +81,15 @@ pub fn with_short_query(url: &str) -> String {
 pub fn link_in(query: &str, fragment: &str) -> Option<String> {
     let fragment = with_plain_separators(&split_fragment(fragment).1);
     let query = with_plain_separators(query).replace(['?', '&'], "#");
-    let in_query = |mark: &&str| {
-        let start = query.find(mark)?;
+    let in_query = |prefix: &&str| {
+        let start = query.find(prefix)?;
         let link = query[start + 1..].split('#').next()?;
         has_payload(link).then(|| format!("#{link}"))
     };
     let bare = fragment.trim_start_matches(['#', '!', '/']);
-    let is_named =
-        |mark: &&str| bare.to_ascii_lowercase().starts_with(mark.trim_matches(['#', '=']));
-    if LINK_PREFIXES.iter().any(is_named) || has_payload(bare) {
+    let starts_with_kind =
+        |prefix: &&str| bare.to_ascii_lowercase().starts_with(prefix.trim_matches(['#', '=']));
+    if LINK_PREFIXES.iter().any(starts_with_kind) || has_payload(bare) {
         return Some(format!("#{bare}"));
     }
     LINK_PREFIXES.iter().find_map(in_query)

@@ -36,9 +36,9 @@ impl<T: WireFormat> Packed<T> {
     }
 }
 
-fn omit_if_sent(now: &mut Option<Bytes>, sent: &mut Option<Bytes>) {
-    now.take_if(|now| Some(now) == sent.as_mut());
-    if now.is_some() {
-        sent.clone_from(now);
+fn omit_if_sent(current: &mut Option<Bytes>, sent: &mut Option<Bytes>) {
+    current.take_if(|current| Some(current) == sent.as_mut());
+    if current.is_some() {
+        sent.clone_from(current);
     }
 }

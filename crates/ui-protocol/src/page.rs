@@ -159,7 +159,7 @@ impl NarrationPace {
 pub enum ConsoleTab {
     /// `redis-cli`.
     Cli,
-    /// The log of facts.
+    /// The log of server events.
     #[default]
     Log,
     /// The output of `docker compose`.
@@ -423,14 +423,14 @@ impl Page {
     /// The actual height of the console panel. Until its edge is dragged, it leaves the stage its full height, or half
     /// of the space in a short or narrow window.
     pub fn shown_console_height(&self) -> f64 {
-        let (free, is_chosen) =
+        let (free, was_resized) =
             (self.free_height(), 0.5 < (self.console_height - DEFAULT_CONSOLE_HEIGHT).abs());
-        let most = match free - MIN_STAGE_HEIGHT {
-            _ if is_chosen => self.max_console_height(),
+        let max_height = match free - MIN_STAGE_HEIGHT {
+            _ if was_resized => self.max_console_height(),
             rest if MIN_CONSOLE_HEIGHT <= rest && !self.is_narrow() => rest,
             _ => free / 2.0,
         };
-        self.console_height.min(most).max(MIN_CONSOLE_HEIGHT)
+        self.console_height.min(max_height).max(MIN_CONSOLE_HEIGHT)
     }
     /// The maximum height of the console panel, which leaves room for the bars and the slot bar.
     pub fn max_console_height(&self) -> f64 {

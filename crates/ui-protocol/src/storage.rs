@@ -45,18 +45,18 @@ pub struct StorageWrite {
 impl StorageWrite {
     /// Applies the write; false if the backend refused it and is unchanged.
     pub fn apply(&self, backend: &mut dyn StorageBackend) -> bool {
-        let unchanged = |(key, expected): &(String, Option<u64>)| {
+        let read_if_unchanged = |(key, expected): &(String, Option<u64>)| {
             let value = backend.get(key)?;
             expected.is_none_or(|sum| sum == checksum(&value)).then(|| (key.clone(), value))
         };
-        let replaced: Vec<(String, String)> = self.remove.iter().filter_map(unchanged).collect();
+        let replaced: Vec<(String, String)> = self.remove.iter().filter_map(read_if_unchanged).collect();
         let write = |backend: &mut dyn StorageBackend| {
             self.value.as_ref().is_none_or(|value| backend.set(&self.key, value))
         };
-        let written = write(backend);
+        let is_written = write(backend);
         replaced.iter().for_each(|(key, _)| backend.remove(key));
         // A nearly full store may have space for the new copy only without the old one.
-        if written || (!replaced.is_empty() && write(backend)) {
+        if is_written || (!replaced.is_empty() && write(backend)) {
             return true;
         }
         replaced.iter().for_each(|(key, value)| _ = backend.set(key, value));

@@ -69,17 +69,17 @@ pub fn read_sheets(bytes: &[u8]) -> Result<Sheets, UploadError> {
     let parts = Upload::read("workbook.zip", bytes);
     let (workbook, links) =
         (part(&parts, "workbook.xml")?, part(&parts, "_rels/workbook.xml.rels")?);
-    let linked = |is_wanted: &dyn Fn(&Node<'_, '_>) -> bool| {
+    let linked_part = |is_wanted: &dyn Fn(&Node<'_, '_>) -> bool| {
         let link = elements(links.root(), "Relationship").find(|link| is_wanted(link));
         link.and_then(|it| it.attribute("Target")).map(|path| part(&parts, path)).transpose()
     };
-    let of_type =
-        |end: &str| linked(&|it| it.attribute("Type").is_some_and(|it| it.ends_with(end)));
+    let part_of_type =
+        |end: &str| linked_part(&|it| it.attribute("Type").is_some_and(|it| it.ends_with(end)));
     let strings =
-        of_type("/sharedStrings")?.map(|it| elements(it.root(), "si").map(string).collect());
+        part_of_type("/sharedStrings")?.map(|it| elements(it.root(), "si").map(string).collect());
     let mut reader = SheetReader {
         strings: strings.unwrap_or_default(),
-        formats: of_type("/styles")?
+        formats: part_of_type("/styles")?
             .map(|it| formats(it.root(), workbook.root()))
             .unwrap_or_default(),
         bytes_left: MAX_CSV_BYTES,
@@ -92,7 +92,7 @@ pub fn read_sheets(bytes: &[u8]) -> Result<Sheets, UploadError> {
             return Err(UploadError::TooLarge);
         }
         let id = sheet.attributes().find(|it| it.name() == "id").map(|it| it.value());
-        let cells = linked(&|link| link.attribute("Id") == id)?.ok_or(UploadError::Damaged)?;
+        let cells = linked_part(&|link| link.attribute("Id") == id)?.ok_or(UploadError::Damaged)?;
         sheets.push((
             sheet.attribute("name").unwrap_or_default().to_owned(),
             reader.csv(cells.root())?,
@@ -123,8 +123,8 @@ fn is_too_deep(xml: &str) -> bool {
     let (mut depth, mut rest) = (0_usize, xml);
     while let Some((_, tag)) = rest.split_once('<').filter(|_| depth <= MAX_DEPTH) {
         let unparsed = [("!--", "-->"), ("![", "]]>"), ("?", "?>")];
-        let inside = |(start, end)| Some((tag.strip_prefix(start)?, end));
-        if let Some((text, end)) = unparsed.into_iter().find_map(inside) {
+        let strip_start = |(start, end)| Some((tag.strip_prefix(start)?, end));
+        if let Some((text, end)) = unparsed.into_iter().find_map(strip_start) {
             rest = text.split_once(end).map_or("", |(_, after)| after);
             continue;
         }
@@ -202,9 +202,9 @@ impl SheetReader {
 fn formats(styles: Node<'_, '_>, workbook: Node<'_, '_>) -> NumberFormats {
     let id = |node: Node<'_, '_>| node.attribute("numFmtId")?.parse::<u32>().ok();
     // Conditional formats have `numFmt` elements too.
-    let own = elements(styles, "numFmts").flat_map(|list| elements(list, "numFmt"));
+    let custom_formats = elements(styles, "numFmts").flat_map(|list| elements(list, "numFmt"));
     let mut codes = std::collections::BTreeMap::new();
-    codes.extend(own.filter_map(|it| Some((id(it)?, it.attribute("formatCode")?))));
+    codes.extend(custom_formats.filter_map(|it| Some((id(it)?, it.attribute("formatCode")?))));
     let cell_styles = elements(styles, "cellXfs").flat_map(|list| elements(list, "xf"));
     let is_1904 = elements(workbook, "workbookPr")
         .any(|it| matches!(it.attribute("date1904"), Some("1" | "true")));

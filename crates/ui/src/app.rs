@@ -68,15 +68,15 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> App {
-        let kept = browser::load_browser_state();
+        let browser_state = browser::load_browser_state();
         events::check_link_kind();
         // Render everything at once in a hidden tab or an iframe, where a browser may throttle timers.
-        let pieces = (kept.article.is_none() && !browser::is_hidden()).then_some(0);
+        let initial_count = (browser_state.article.is_none() && !browser::is_hidden()).then_some(0);
         App {
-            connection: connect_engine(ctx, &kept),
-            rendered_components: pieces,
+            connection: connect_engine(ctx, &browser_state),
+            rendered_components: initial_count,
             parts: None,
-            storage: kept,
+            storage: browser_state,
             unload_effects: UnloadEffects::default(),
             dispatch: ctx.link().callback(PageEvent::Message),
             refs: ScreenRefs::default(),
@@ -114,18 +114,18 @@ impl Component for App {
                 if self.parts.is_none() && self.rendered_components.is_some() {
                     schedule_next_component(ctx);
                 }
-                let (acts, mut differs) = (self.connection.action_count, false);
+                let (actions_before, mut has_changed) = (self.connection.action_count, false);
                 for update in self.connection.receive(*update) {
-                    differs |= self.apply_update(update) || acts != self.connection.action_count;
+                    has_changed |= self.apply_update(update) || actions_before != self.connection.action_count;
                 }
                 self.paint();
-                return differs || self.focus.is_some();
+                return has_changed || self.focus.is_some();
             }
             PageEvent::RenderNextComponent => {
                 self.rendered_components = self
                     .rendered_components
-                    .map(|drawn| drawn + 1)
-                    .filter(|drawn| *drawn <= COMPONENT_COUNT);
+                    .map(|count| count + 1)
+                    .filter(|count| *count <= COMPONENT_COUNT);
                 if self.rendered_components.is_some() {
                     schedule_next_component(ctx);
                 }
@@ -183,8 +183,8 @@ fn schedule_next_component(ctx: &Context<App>) {
 }
 
 /// Opens the connection to the engine and sends it the page's settings and stored data.
-fn connect_engine(ctx: &Context<App>, kept: &BrowserState) -> Connection {
-    let hello = Hello { page: browser::initial_page(kept), browser_state: kept.clone() };
+fn connect_engine(ctx: &Context<App>, browser_state: &BrowserState) -> Connection {
+    let hello = Hello { page: browser::initial_page(browser_state), browser_state: browser_state.clone() };
     // Apply the language now, so that its texts are read while the page is idle.
     browser::apply_to_document(hello.page.lang, hello.page.theme);
     Connection::open(
@@ -203,19 +203,19 @@ impl App {
         self.measure();
         self.follow_address();
         // The URL may have opened a dialog, which must keep the focus.
-        let is_free = self.parts.iter().all(|it| it.outline.dialog.is_none());
+        let has_no_dialog = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // A user who is working in the static first screen keeps the focus until `www/early.js` hands it over.
-        if is_free && browser::is_desktop() && !browser::focus_matches("#first *, .dialog *") {
+        if has_no_dialog && browser::is_desktop() && !browser::focus_matches("#first *, .dialog *") {
             browser::focus_on("#cli:not(.playground *)");
         }
         if self.storage.article.is_some() {
-            let (opened, heard) = (
+            let (on_connected, on_message) = (
                 link.callback(PageEvent::ArticleConnected),
                 link.callback(PageEvent::ArticleMessage),
             );
             self.article_listener = ArticleListener::listen(
-                move |port| opened.emit(port),
-                move |text| heard.emit(text),
+                move |port| on_connected.emit(port),
+                move |text| on_message.emit(text),
             );
         } else {
             slotlab_ui_kit::storage::check_persistence(self.dispatch.clone());
@@ -268,7 +268,7 @@ impl App {
 
     /// Applies an update from the engine. Returns whether the page must be rendered again.
     fn apply_update(&mut self, update: Update) -> bool {
-        let differs = self.parts.as_mut().is_none_or(|parts| parts.renew(&update.changes));
+        let has_changed = self.parts.as_mut().is_none_or(|parts| parts.renew(&update.changes));
         self.parts = self.parts.take().or_else(|| Parts::new(&update.changes));
         self.set_unsaved(update.has_unsaved_work);
         update.effects.into_iter().for_each(|effect| self.run_effect(effect));
@@ -288,13 +288,13 @@ impl App {
             Some(EmbedWork::Unlinkable) => resume::note_unlinkable_work(),
             None => {}
         }
-        if let Some(parting) = update.on_unload {
-            self.unload_effects.apply_update(parting);
+        if let Some(unload_update) = update.on_unload {
+            self.unload_effects.apply_update(unload_update);
         }
         if let Some(port) = &self.port {
             update.replies.iter().for_each(|text| port.send(text));
         }
-        differs
+        has_changed
     }
 
     fn set_unsaved(&mut self, has_unsaved: bool) {

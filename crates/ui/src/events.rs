@@ -105,33 +105,33 @@ pub(super) fn check_link_kind() {
 }
 
 /// Installs the window listeners for the page's lifetime.
-pub(super) fn listen(hear: &Callback<PageEvent>) {
+pub(super) fn listen(on_event: &Callback<PageEvent>) {
     for (name, to_event) in EVENTS {
-        let hear = hear.filter_reform(to_event);
-        on(name, move |event| _ = hear.emit(event));
+        let on_event = on_event.filter_reform(to_event);
+        on(name, move |event| _ = on_event.emit(event));
     }
     for name in ["dragover", "drop"] {
-        let dispatch = hear.reform(PageEvent::from);
+        let dispatch = on_event.reform(PageEvent::from);
         on(name, move |event| on_file_drag(event.unchecked_ref(), &dispatch));
     }
 }
 
-fn on(name: &str, hear: impl Fn(Event) + 'static) {
-    let hear = Closure::<dyn Fn(Event)>::new(hear).into_js_value();
+fn on(name: &str, on_event: impl Fn(Event) + 'static) {
+    let on_event = Closure::<dyn Fn(Event)>::new(on_event).into_js_value();
     if let Some(window) = web_sys::window() {
         // Adding a listener to the window does not fail.
-        let _ = window.add_event_listener_with_callback(name, hear.unchecked_ref());
+        let _ = window.add_event_listener_with_callback(name, on_event.unchecked_ref());
     }
 }
 
 /// Handles files that are dragged over the page or dropped on it. Other drags are ignored.
 fn on_file_drag(event: &DragEvent, dispatch: &Callback<Message>) {
-    let Some(held) = event.data_transfer() else { return };
-    if !held.types().includes(&"Files".into(), 0) {
+    let Some(dragged) = event.data_transfer() else { return };
+    if !dragged.types().includes(&"Files".into(), 0) {
         return;
     }
     event.prevent_default();
     if event.type_() == "drop" {
-        transfer::upload_dropped(&held, dispatch.clone());
+        transfer::upload_dropped(&dragged, dispatch.clone());
     }
 }

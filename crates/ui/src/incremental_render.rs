@@ -4,19 +4,19 @@
 use std::rc::Rc;
 use yew::Html;
 
-/// Removes and returns all components after the first `kept`. The others keep their positions, and so their state.
-pub(super) fn take_after(html: &mut Html, kept: &mut usize) -> Vec<Html> {
+/// Removes and returns all components after the first `keep_count`. The others keep their positions, and so their state.
+pub(super) fn take_after(html: &mut Html, keep_count: &mut usize) -> Vec<Html> {
     match html {
-        Html::VComp(_) if *kept == 0 => vec![std::mem::take(html)],
+        Html::VComp(_) if *keep_count == 0 => vec![std::mem::take(html)],
         Html::VComp(_) => {
-            *kept -= 1;
+            *keep_count -= 1;
             Vec::new()
         }
         Html::VTag(tag) => {
-            Rc::make_mut(tag).children_mut().map(|all| take_after(all, kept)).unwrap_or_default()
+            Rc::make_mut(tag).children_mut().map(|children| take_after(children, keep_count)).unwrap_or_default()
         }
         Html::VList(list) => {
-            Rc::make_mut(list).iter_mut().flat_map(|one| take_after(one, kept)).collect()
+            Rc::make_mut(list).iter_mut().flat_map(|child| take_after(child, keep_count)).collect()
         }
         _ => Vec::new(),
     }

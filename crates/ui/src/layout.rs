@@ -72,11 +72,11 @@ pub struct ScreenProps {
 #[component]
 pub fn Screen(props: &ScreenProps) -> Html {
     let dispatch = use_dispatch();
-    let mut all = layout(props, &dispatch);
-    if let Some(mut kept) = props.component_limit {
-        take_after(&mut all, &mut kept);
+    let mut screen = layout(props, &dispatch);
+    if let Some(mut keep_count) = props.component_limit {
+        take_after(&mut screen, &mut keep_count);
     }
-    with_glossary(props, all)
+    with_glossary(props, screen)
 }
 
 /// The number of outermost components in the screen while no dialog is open.
@@ -111,7 +111,7 @@ pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html 
             .map(|it| step::classes(parts, it)),
         parts.diagram.is_some().then_some("has-diagram")
     );
-    let is_on_card = parts.main_card.iter().any(|it| it.kind == CardKind::Refusal);
+    let is_notice_on_card = parts.main_card.iter().any(|it| it.kind == CardKind::Refusal);
     html! {
         <div {class} onpointermove={Callback::from(term::record_pointer_position)}>
             // A link and not a button, so that a space typed by accident does not activate it.
@@ -120,7 +120,7 @@ pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html 
             { header::view(parts, dispatch) }
             if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} /> }
             if !presentation::has_text_slide(parts) { { body::view(props) } }
-            if !is_on_card { <Notice notice={&parts.notice} {lang} /> }
+            if !is_notice_on_card { <Notice notice={&parts.notice} {lang} /> }
             { dialog(props) }
             if let Some(opening) = &*parts.opening {
                 <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} />
@@ -135,10 +135,10 @@ fn has_board(parts: &Parts) -> bool {
 }
 
 /// The ring, a diagram or the design editor.
-pub(super) fn stage(parts: &Parts, action_count: u64, places: &ScreenRefs) -> Html {
+pub(super) fn stage(parts: &Parts, action_count: u64, refs: &ScreenRefs) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     html! {
-        <main class="stage" id="stage" tabindex="-1" ref={places.stage.clone()} aria-label={word(lang, "stage")}>
+        <main class="stage" id="stage" tabindex="-1" ref={refs.stage.clone()} aria-label={word(lang, "stage")}>
             if has_board(parts) {
                 <DesignStage design={&parts.design} {lang} />
             } else if parts.diagram.is_some() {
@@ -147,7 +147,7 @@ pub(super) fn stage(parts: &Parts, action_count: u64, places: &ScreenRefs) -> Ht
                 <StageView stage={&parts.stage} packets={&parts.packets} data={&parts.data} node_drag={&parts.node_drag}
                     can_find_key={parts.screen.sections.has(Section::FindKey)} {action_count} {lang} />
             }
-            <canvas class="traffic" ref={places.canvas.clone()} aria-hidden="true" />
+            <canvas class="traffic" ref={refs.canvas.clone()} aria-hidden="true" />
             { for parts.hashing.iter().map(|it| key_marks::layer(&it.marks)) }
             if let Some(menu) = &*parts.node_menu { <OpenMenu key={menu.node.0} menu={menu.clone()} {lang} /> }
         </main>
@@ -251,12 +251,12 @@ fn option_classes(screen: ScreenOptions) -> Classes {
 
 /// The CSS classes for the panels' positions and the hidden parts of the page.
 fn layout_classes(navigation: &NavigationView) -> Classes {
-    let behind = |tab: SideTab, class: &'static str| (!navigation.shows(tab)).then_some(class);
+    let unless_shown = |tab: SideTab, class: &'static str| (!navigation.shows(tab)).then_some(class);
     classes!(
         navigation.panel_layout.class(),
-        behind(SideTab::Text, "behind-text"),
-        behind(SideTab::Node, "behind-node"),
-        behind(SideTab::KeyList, "behind-key-list"),
+        unless_shown(SideTab::Text, "behind-text"),
+        unless_shown(SideTab::Node, "behind-node"),
+        unless_shown(SideTab::KeyList, "behind-key-list"),
         (navigation.topic == Topic::Build).then_some("builds"),
         (navigation.topic == Topic::WhatIf).then_some("analyses"),
         (!navigation.query.is_empty()).then_some("navigated"),

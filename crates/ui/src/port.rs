@@ -33,30 +33,30 @@ pub(crate) struct ArticleListener {
 }
 
 impl ArticleListener {
-    /// Starts listening and posts the ready message to the parent window. `opened` receives the channel, and `heard`
+    /// Starts listening and posts the ready message to the parent window. `on_open` receives the channel, and `on_text`
     /// each message that arrives on it.
     pub(crate) fn listen(
-        opened: impl Fn(ArticlePort) + 'static,
-        heard: impl Fn(String) + Clone + 'static,
+        on_open: impl Fn(ArticlePort) + 'static,
+        on_text: impl Fn(String) + Clone + 'static,
     ) -> Option<ArticleListener> {
         let parent = parent_window()?;
         let on_message = {
             let parent = parent.clone();
             Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-                let known = event
+                let is_from_parent = event
                     .source()
                     .is_some_and(|source| JsValue::from(source) == JsValue::from(parent.clone()));
-                if let Some(port) = port_of(&event).filter(|_| known) {
-                    opened(connect(port, heard.clone()));
+                if let Some(port) = port_of(&event).filter(|_| is_from_parent) {
+                    on_open(connect(port, on_text.clone()));
                 }
             })
         };
-        let listening = on_message.as_ref().unchecked_ref();
-        web_sys::window()?.add_event_listener_with_callback("message", listening).ok()?;
-        let hello = Object::new();
-        Reflect::set(&hello, &VERSION_KEY.into(), &VERSION.into()).ok()?;
+        let listener = on_message.as_ref().unchecked_ref();
+        web_sys::window()?.add_event_listener_with_callback("message", listener).ok()?;
+        let ready_message = Object::new();
+        Reflect::set(&ready_message, &VERSION_KEY.into(), &VERSION.into()).ok()?;
         // The message holds only the version, so any origin may receive it.
-        parent.post_message(&hello, "*").ok()?;
+        parent.post_message(&ready_message, "*").ok()?;
         Some(ArticleListener { _on_message: on_message })
     }
 }
@@ -67,18 +67,19 @@ fn parent_window() -> Option<Window> {
     window.parent().ok()?.filter(|parent| *parent != window)
 }
 
+/// The port that came with the message, if the message has this page's protocol version.
 fn port_of(event: &MessageEvent) -> Option<MessagePort> {
     let version = Reflect::get(&event.data(), &VERSION_KEY.into()).ok()?;
     (version.as_f64() == Some(f64::from(VERSION))).then(|| event.ports().get(0).dyn_into().ok())?
 }
 
-fn connect(port: MessagePort, heard: impl Fn(String) + 'static) -> ArticlePort {
-    let hear = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+fn connect(port: MessagePort, on_text: impl Fn(String) + 'static) -> ArticlePort {
+    let listener = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
         if let Some(text) = event.data().as_string() {
-            heard(text);
+            on_text(text);
         }
     });
     // Setting `onmessage` also starts the port.
-    port.set_onmessage(Some(hear.as_ref().unchecked_ref()));
-    ArticlePort { port, _on_message: hear }
+    port.set_onmessage(Some(listener.as_ref().unchecked_ref()));
+    ArticlePort { port, _on_message: listener }
 }

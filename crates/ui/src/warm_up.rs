@@ -34,15 +34,15 @@ pub(super) fn render_recorded_update() {
     parts.outline = Shared::new(Outline { lang, ..(*parts.outline).clone() });
     let props = yew::props!(ScreenProps { parts });
     for component in take_after(&mut layout::layout(&props, &Callback::noop()), &mut 0) {
-        let Ok(unseen) = document.create_element("div") else {
+        let Ok(detached_root) = document.create_element("div") else {
             return;
         };
         let document = document.clone();
-        let piece = ChildrenProps { children: layout::with_glossary(&props, component) };
+        let piece_props = ChildrenProps { children: layout::with_glossary(&props, component) };
         let draw = move || {
             // Skip this if the real page is already rendered, as on a fast connection.
             if let Ok(None) = document.query_selector("#app > *") {
-                yew::Renderer::<Piece>::with_root_and_props(unseen, piece).render().destroy();
+                yew::Renderer::<Piece>::with_root_and_props(detached_root, piece_props).render().destroy();
             }
         };
         Timeout::new(0, draw).forget();

@@ -107,19 +107,19 @@ pub fn group(
             continue;
         }
         let variables = spec.container(ix).map(Variables::of).unwrap_or_default();
-        let (label, beside) = (variables.host, announcing_alike(spec, ix));
+        let (label, same_announced) = (variables.host, announcing_alike(spec, ix));
         let name = label.or(variables.listed_address.map(|(host, _)| host)).map(str::to_owned);
-        let known = match &name {
+        let existing = match &name {
             Some(name) => hosts.iter().position(|host| host.name == *name),
-            None => neighbours(ix).iter().chain(&beside).find_map(|it| host_of[usize::from(it.0)]),
+            None => neighbours(ix).iter().chain(&same_announced).find_map(|it| host_of[usize::from(it.0)]),
         };
-        if known.is_none() {
+        if existing.is_none() {
             let is_machine = || {
-                let all = neighbours(ix);
+                let machine_servers = neighbours(ix);
                 // Without `hosts`, a /24 network with several addresses stands for a machine.
                 let is_network = declared.is_none()
-                    && all.iter().any(|it| namespace(spec, *it) != namespace(spec, ix));
-                1 < beside.len() || is_network || name.is_none() && servers.len() <= all.len()
+                    && machine_servers.iter().any(|it| namespace(spec, *it) != namespace(spec, ix));
+                1 < same_announced.len() || is_network || name.is_none() && servers.len() <= machine_servers.len()
             };
             let placement = match variables.placement {
                 Some(placement) => placement.unwrap_or(guess),
@@ -130,7 +130,7 @@ pub fn group(
             let zone = variables.zone.unwrap_or_default().to_owned();
             hosts.push(Host { name, zone, servers: Vec::new(), placement, supervised: false });
         }
-        let host = known.unwrap_or(hosts.len() - 1);
+        let host = existing.unwrap_or(hosts.len() - 1);
         host_of[usize::from(ix.0)] = Some(host);
         hosts[host].servers.push(ix);
     }
@@ -171,8 +171,8 @@ fn programs_of(spec: &Spec, name: &str, named: &[ContainerIx]) -> Vec<ContainerI
     let is_named = |ix: ContainerIx| {
         ix == first || is_service && spec.container(ix).is_some_and(|it| it.service == name)
     };
-    let all = (0..).map(ContainerIx).zip(&spec.containers);
-    all.filter(|(ix, it)| is_named(*ix) || it.parent.is_some_and(is_named))
+    let indexed = (0..).map(ContainerIx).zip(&spec.containers);
+    indexed.filter(|(ix, it)| is_named(*ix) || it.parent.is_some_and(is_named))
         .map(|it| it.0)
         .filter(|ix| *ix == first || !named.contains(ix))
         .collect()

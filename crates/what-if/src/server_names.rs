@@ -79,12 +79,12 @@ fn are_distinct(names: &[String]) -> bool {
 fn shortest(names: &[String]) -> Vec<String> {
     let words: Vec<Vec<&str>> = names.iter().map(|name| name.split(['-', '_']).collect()).collect();
     let fewest = words.iter().map(Vec::len).min().unwrap_or(0);
-    let shared = |nth: &dyn Fn(&[&str], usize) -> String| {
-        let all_same = |n: &usize| words.windows(2).all(|two| nth(&two[0], *n) == nth(&two[1], *n));
+    let count_shared = |nth: &dyn Fn(&[&str], usize) -> String| {
+        let all_same = |n: &usize| words.windows(2).all(|pair| nth(&pair[0], *n) == nth(&pair[1], *n));
         (0..fewest.saturating_sub(1)).take_while(all_same).count()
     };
-    let mut start = shared(&|words, n| words[n].to_owned());
-    let end = shared(&|words, n| words[words.len() - 1 - n].to_owned());
+    let mut start = count_shared(&|words, n| words[n].to_owned());
+    let end = count_shared(&|words, n| words[words.len() - 1 - n].to_owned());
     let cut = |start: usize, end: usize| -> Vec<String> {
         let middle = |words: &Vec<&str>| words[start..words.len() - end].join("-");
         words.iter().map(middle).collect()

@@ -235,17 +235,17 @@ impl ArticleConnection {
 
     /// Queues an event for each change since the last report.
     fn report_changes(&mut self, session: &Session) {
-        let news: Vec<ApiEvent> =
+        let events: Vec<ApiEvent> =
             [lesson_event(session), error_event(session)].into_iter().flatten().collect();
-        let known = std::mem::replace(&mut self.reported_events, news.clone());
-        news.iter().filter(|event| !known.contains(event)).for_each(|event| self.send(event));
+        let reported = std::mem::replace(&mut self.reported_events, events.clone());
+        events.iter().filter(|event| !reported.contains(event)).for_each(|event| self.send(event));
         let Some(state) = ClusterStatus::of(session).filter(|_| !session.is_preparing_article())
         else {
             return;
         };
         match &self.reported_status {
             None => self.send(&ApiEvent::Ready { version: VERSION, state: state.clone() }),
-            Some(known) if !state.differs(known) => {}
+            Some(reported) if !state.differs(reported) => {}
             Some(_) => self.send(&ApiEvent::Change { state: state.clone() }),
         }
         self.reported_status = Some(state);
@@ -301,24 +301,24 @@ impl ArticleConnection {
         self.answer(id, ApiOutcome::Done {});
     }
 
-    fn send(&mut self, what: &impl Serialize) {
+    fn send(&mut self, message: &impl Serialize) {
         // Serialising cannot fail: the values are only numbers, strings and lists.
-        self.outgoing.extend(serde_json::to_string(what).ok());
+        self.outgoing.extend(serde_json::to_string(message).ok());
     }
 }
 
 /// The event for the result of the lesson part on the screen, if it has one.
 fn lesson_event(session: &Session) -> Option<ApiEvent> {
-    let at = session.lessons.active.as_ref()?;
-    let (lesson, part, nth) = (at.id.clone(), at.part + 1, |choice: usize| choice + 1);
-    match at.phase {
-        PartPhase::Watched(seen) => Some(ApiEvent::Predicted {
+    let active = session.lessons.active.as_ref()?;
+    let (lesson, part, nth) = (active.id.clone(), active.part + 1, |choice: usize| choice + 1);
+    match active.phase {
+        PartPhase::Watched(watched) => Some(ApiEvent::Predicted {
             lesson,
             part,
-            guess: seen.guess.map(nth),
-            happened: seen.outcome.map(nth),
+            guess: watched.guess.map(nth),
+            happened: watched.outcome.map(nth),
         }),
-        PartPhase::Solved => Some(ApiEvent::Passed { lesson, part, hints: at.hints }),
+        PartPhase::Solved => Some(ApiEvent::Passed { lesson, part, hints: active.hints }),
         PartPhase::Reading
         | PartPhase::Predicting { .. }
         | PartPhase::Watching(_)
@@ -328,16 +328,16 @@ fn lesson_event(session: &Session) -> Option<ApiEvent> {
 
 /// The event for the error that the page currently shows, if any.
 fn error_event(session: &Session) -> Option<ApiEvent> {
-    let unopened = share_dialog::opening(session).filter(|opening| opening.percent.is_none());
-    let message = unopened.map(|opening| opening.status).or_else(|| view::notice(session))?;
+    let failed_opening = share_dialog::opening(session).filter(|opening| opening.percent.is_none());
+    let message = failed_opening.map(|opening| opening.status).or_else(|| view::notice(session))?;
     Some(ApiEvent::Error { message })
 }
 
 /// Whether the exercise in the URL is known only by name, because the lessons are still loading.
 fn is_loading_lessons(session: &Session) -> bool {
-    let class = &session.lessons;
-    (class.offered.is_some() && class.library().is_empty() || class.assignment_lacks_lessons())
-        && !class.has_load_failed
+    let lessons = &session.lessons;
+    (lessons.offered.is_some() && lessons.library().is_empty() || lessons.assignment_lacks_lessons())
+        && !lessons.has_load_failed
 }
 
 fn seek(seconds: f64, session: &mut Session) -> Result<(), String> {
@@ -385,16 +385,17 @@ fn seek_target(session: &Session, seconds: f64) -> Option<Time> {
     Some(wanted.clamp(run.start(), run.world().now() + MAX_SEEK_AHEAD))
 }
 
-fn fault_output(what: &str, session: &mut Session) -> Result<Vec<String>, String> {
-    Ok(if let ApiOutcome::Printed { lines, .. } = act(what, session)? { lines } else { Vec::new() })
+/// Applies a fault directive such as `kill 7001`, and returns the lines that it prints.
+fn fault_output(script_line: &str, session: &mut Session) -> Result<Vec<String>, String> {
+    Ok(if let ApiOutcome::Printed { lines, .. } = act(script_line, session)? { lines } else { Vec::new() })
 }
 
-fn act(what: &str, session: &mut Session) -> Result<ApiOutcome, String> {
-    if what.trim().eq_ignore_ascii_case("help") {
+fn act(script_line: &str, session: &mut Session) -> Result<ApiOutcome, String> {
+    if script_line.trim().eq_ignore_ascii_case("help") {
         return Ok(ApiOutcome::Printed { lines: help::lines(), open: false });
     }
     let run = session.run.as_ref().ok_or("nothing runs")?;
-    match run.directive(what)? {
+    match run.directive(script_line)? {
         ScriptRequest::Output(text) => {
             let lines = text.lines().map(str::to_owned).collect();
             return Ok(ApiOutcome::Printed { lines, open: false });

@@ -166,28 +166,28 @@ fn gather(lang: Lang, name: &str, compose: &str, others: &[Download]) -> Result<
 }
 
 /// Paths that leave the project's folder are never downloaded.
-fn missing_files(workbench: &Editor) -> impl Iterator<Item = String> {
-    let diagnostics = workbench.parsed().diagnostics.iter();
+fn missing_files(editor: &Editor) -> impl Iterator<Item = String> {
+    let diagnostics = editor.parsed().diagnostics.iter();
     diagnostics.filter_map(incoming_files::missing_path).filter_map(|path| normalize_path(&path))
 }
 
 /// A project with errors is opened as long as it runs: the article may be about those errors.
 fn project(lang: Lang, name: &str, files: Files) -> Result<EmbedSource, LoadError> {
-    let workbench = Editor::new(files.clone());
-    if workbench.parsed().spec.as_ref().is_some_and(|spec| spec.servers().next().is_some()) {
+    let editor = Editor::new(files.clone());
+    if editor.parsed().spec.as_ref().is_some_and(|spec| spec.servers().next().is_some()) {
         return Ok(EmbedSource::Project { name: name.to_owned(), files });
     }
-    let mut diagnostics = workbench.parsed().diagnostics.iter();
+    let mut diagnostics = editor.parsed().diagnostics.iter();
     let Some(error) = diagnostics.find(|diagnostic| diagnostic.severity() == Severity::Error)
     else {
         return Err(failed(lang, name, word(lang, "source-no-servers")));
     };
     let file = if &*error.at.file == COMPOSE_FILE { name } else { &error.at.file };
-    let place = match error.at.line {
+    let location = match error.at.line {
         0 => file.to_owned(),
         line => format!("{file}:{line}"),
     };
-    Err(failed(lang, &place, error.localize(lang).description))
+    Err(failed(lang, &location, error.localize(lang).description))
 }
 
 fn unreadable(lang: Lang, file: &str, error: &UploadError) -> LoadError {

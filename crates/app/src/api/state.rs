@@ -46,8 +46,8 @@ impl ClusterStatus {
     pub fn of(session: &Session) -> Option<ClusterStatus> {
         let run = session.run.as_ref()?;
         let members = Members::all(run);
-        let clients = cluster_status::of(session.page.lang, run);
-        let description = [clients.title, clients.detail].join(", ");
+        let status = cluster_status::of(session.page.lang, run);
+        let description = [status.title, status.detail].join(", ");
         Some(ClusterStatus {
             at: seconds(run),
             playing: session.playback.playing && !session.is_suspended(),
@@ -74,18 +74,18 @@ fn seconds(run: &Run) -> f64 {
 }
 
 fn node(member: &Member, members: &Members) -> NodeStatus {
-    let own = member.own_entry().or(member.saved_entry.as_ref());
-    let master = own.and_then(|line| line.master);
-    let named = |other: &&Member| master.is_some() && other.id == master;
+    let entry = member.own_entry().or(member.saved_entry.as_ref());
+    let master = entry.and_then(|line| line.master);
+    let is_master = |other: &&Member| master.is_some() && other.id == master;
     NodeStatus {
         name: member.name.clone(),
-        role: if own.is_some_and(|line| line.flags.has(Flags::REPLICA)) {
+        role: if entry.is_some_and(|line| line.flags.has(Flags::REPLICA)) {
             "replica"
         } else {
             "master"
         },
         up: member.is_responsive(),
-        master: members.0.iter().find(named).map(|master| master.name.clone()),
-        slots: own.map(|line| line.slots.to_string()).unwrap_or_default(),
+        master: members.0.iter().find(is_master).map(|master| master.name.clone()),
+        slots: entry.map(|line| line.slots.to_string()).unwrap_or_default(),
     }
 }

@@ -52,8 +52,8 @@ pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<
     let header = Header::read(&lines[first]);
     let (line, start) = (offset + first, first + usize::from(header.is_some()));
     let Header { mut options, stray_word } = header.unwrap_or_default();
-    let ignored = |word| (line, format!("`{word}` is ignored: write options as name=\"value\""));
-    let mut warnings: Vec<_> = stray_word.map(ignored).into_iter().collect();
+    let ignored_warning = |word| (line, format!("`{word}` is ignored: write options as name=\"value\""));
+    let mut warnings: Vec<_> = stray_word.map(ignored_warning).into_iter().collect();
     // The topic "What if" has an option `file` of its own.
     let is_topic = options.contains_key("topic") || options.contains_key("tool");
     let file = if is_topic { None } else { options.remove("file") };
@@ -130,7 +130,7 @@ impl Block {
         let mut edited = commands::read_edited(text)?;
         for command in &mut edited {
             let text = command.editable();
-            if let Some(at) = originals.iter().position(|(own, _)| *own == text) {
+            if let Some(at) = originals.iter().position(|(original, _)| *original == text) {
                 command.clone_from(originals.remove(at).1);
             }
         }

@@ -173,7 +173,7 @@ impl Command {
         file_command(&self.text).is_some_and(|(program, _)| program != "cat")
     }
 
-    /// Removes a remark that the program would take for arguments, unless the article shows that it does.
+    /// Removes a trailing comment that the program would take for arguments, unless the article shows that it does.
     fn remove_comment(&mut self) {
         let name = split_word(&self.text).0.to_ascii_lowercase();
         let shows_error = self.output.first().is_some_and(|it| it.contains("(error) ERR "));
@@ -295,8 +295,8 @@ fn commented_reply(command: &Command) -> Option<(usize, String)> {
 
 /// The comment at the end of a command of one line.
 fn trailing_comment(text: &str) -> Option<&str> {
-    let (command, remark) = text.rsplit_once(" #").or_else(|| text.rsplit_once(" // "))?;
-    (!text.contains('\n') && !is_incomplete(command)).then_some(remark)
+    let (command, comment) = text.rsplit_once(" #").or_else(|| text.rsplit_once(" // "))?;
+    (!text.contains('\n') && !is_incomplete(command)).then_some(comment)
 }
 
 /// Sets [`Command::is_answered_next`].
@@ -310,27 +310,27 @@ pub(super) fn link_answers<'a>(commands: impl DoubleEndedIterator<Item = &'a mut
 
 /// Sets [`Command::ignores_redirects`] after a redis-cli without `-c`, except at prompts that go on to follow a redirect.
 pub(super) fn link_clients<'a>(commands: impl DoubleEndedIterator<Item = &'a mut Command>) {
-    let (mut later, mut redirected) = (Vec::<&mut Command>::new(), Vec::new());
+    let (mut later_commands, mut redirected_targets) = (Vec::<&mut Command>::new(), Vec::new());
     for command in commands.rev() {
         if let Some((_, options)) = command.text.split_once("-cli")
             && INTERACTIVE_CLI.is_match(&command.text)
         {
-            for next in later.drain(..) {
+            for next in later_commands.drain(..) {
                 next.ignores_redirects = !options.split(' ').any(|it| it == "-c");
             }
-            redirected.clear();
+            redirected_targets.clear();
         } else if !command.is_shell() {
             let first = command.output.iter().find(|it| !is_comment(it)).map_or("", |it| it.trim());
             if first.starts_with("->") || first.starts_with(ANY_TEXT) || is_omission(first) {
-                redirected.push(command.target.clone());
+                redirected_targets.push(command.target.clone());
             } else if first.starts_with("(error) MOVED") || first.starts_with("(error) ASK") {
-                redirected.retain(|it| *it != command.target);
+                redirected_targets.retain(|it| *it != command.target);
             }
-            if !redirected
+            if !redirected_targets
                 .iter()
                 .any(|it| it.ends_with(&command.target) || command.target.ends_with(it))
             {
-                later.push(command);
+                later_commands.push(command);
             }
         }
     }
@@ -356,18 +356,18 @@ pub(super) fn check_output_limit(command: &Command) -> Result<(), ReadError> {
 
 /// The [`Command::target`] of a line with a prompt, and its command.
 fn prompt_of(line: &str, is_root: bool) -> Option<(&str, &str)> {
-    let named = |name: &str| if matches!(name, "shell" | "sh" | "bash") { SHELL } else { "" };
+    let target_of = |name: &str| if matches!(name, "shell" | "sh" | "bash") { SHELL } else { "" };
     match split_prompt(line, is_root) {
         Some((Prompt::Redis(address), command)) => Some((address, command)),
         Some((Prompt::Shell | Prompt::Unspaced, command)) => Some((SHELL, command)),
-        Some((Prompt::Plain, command)) => Some((named(line.split('>').next()?), command)),
+        Some((Prompt::Plain, command)) => Some((target_of(line.split('>').next()?), command)),
         // Without a space after it, or with one before it, only a known command makes `>` a prompt.
         None => {
             let (name, command) = line.split_once('>')?;
             let (name, command) = (name.trim(), command.trim_start());
             let is_prompt =
                 matches!(name, "" | "redis" | "valkey" | "shell") && is_command(command);
-            is_prompt.then(|| (named(name), command))
+            is_prompt.then(|| (target_of(name), command))
         }
     }
 }
@@ -396,19 +396,19 @@ fn is_command(text: &str) -> bool {
 
 /// Appends the continuation lines of a shell command, and returns their number. A command that never ends gets none.
 fn join_lines(command: &mut Command, following: &[String]) -> Result<usize, ReadError> {
-    let (mut text, mut taken) = (command.text.clone(), 0);
+    let (mut text, mut joined_count) = (command.text.clone(), 0);
     loop {
         let continued = [" \\", " `", " ^"].iter().find_map(|sign| text.strip_suffix(sign));
         if continued.is_none() && !is_incomplete(&text) {
             command.text = text;
-            return Ok(taken);
+            return Ok(joined_count);
         }
-        let Some(line) = following.get(taken) else { return Ok(0) };
-        if taken == MAX_CONTINUATION_LINES {
+        let Some(line) = following.get(joined_count) else { return Ok(0) };
+        if joined_count == MAX_CONTINUATION_LINES {
             return Err(ReadError::over_limit(
                 command.line,
                 "command",
-                taken,
+                joined_count,
                 "continuation lines",
             ));
         }
@@ -417,6 +417,6 @@ fn join_lines(command: &mut Command, following: &[String]) -> Result<usize, Read
             Some(start) => format!("{} {}", start.trim_end(), line.trim()),
             None => format!("{text}\n{line}"),
         };
-        taken += 1;
+        joined_count += 1;
     }
 }

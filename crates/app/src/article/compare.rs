@@ -2,7 +2,7 @@
 //! between real runs.
 //!
 //! Each line is normalised (`line`). Lists without a fixed order are sorted as in the article (`order`). Then the lines
-//! are aligned (`align`), allowing for the author's remarks and omissions (`notation`). A log may be an excerpt, so the
+//! are aligned (`align`), allowing for the author's comments and omissions (`notation`). A log may be an excerpt, so the
 //! order of its events is checked separately (`log_order`).
 //!
 //! Invariant: what may vary depends on the command, so a stored value is compared literally whatever it looks like.
@@ -59,7 +59,7 @@ pub struct Comparison {
     pub discarded_errors: Vec<String>,
     /// Whether nothing was compared, because the output depends on the author's machine or tools.
     pub is_unchecked: bool,
-    /// Whether nothing was compared, because the article shows only remarks and prose.
+    /// Whether nothing was compared, because the article shows only comments and prose.
     pub has_only_comments: bool,
     /// How many lines of `redis-cli --cluster` the article leaves out without a mark.
     pub omitted_lines: usize,
@@ -77,14 +77,14 @@ impl Comparison {
     }
 }
 
-/// Compares the article's lines, `shown`, with the `printed` output of `source`. `judged` has the verdicts for lines
+/// Compares the article's lines, `shown`, with the `printed` output of `source`. `known_edits` has the verdicts for lines
 /// that were checked elsewhere, by their index.
 #[inline(never)]
 pub(crate) fn compare(
     source: &CommandInfo,
     shown: &[String],
     printed: &[String],
-    mut judged: Vec<(usize, Edit)>,
+    mut known_edits: Vec<(usize, Edit)>,
 ) -> Comparison {
     // A value without quotes looks like prose.
     if !source.prints_data()
@@ -97,28 +97,28 @@ pub(crate) fn compare(
         let prose = (0..shown.len()).filter(|at| {
             is_prose(&shown[*at]) && notation::labelled_reply(&shown[*at]).is_none_or(is_printed)
         });
-        let is_ours = printed.iter().any(|it| is_prose(it) && !source.notes.contains(it));
-        judged.extend(prose.filter(|_| !is_ours).map(|at| (at, Edit::Unchecked(at))));
+        let prints_prose = printed.iter().any(|it| is_prose(it) && !source.notes.contains(it));
+        known_edits.extend(prose.filter(|_| !prints_prose).map(|at| (at, Edit::Unchecked(at))));
     }
-    let mut own = shown.to_vec();
-    judged.iter().for_each(|it| own[it.0].clear());
-    let mut comparison = compare_lines(source, &own, printed);
+    let mut unjudged = shown.to_vec();
+    known_edits.iter().for_each(|it| unjudged[it.0].clear());
+    let mut comparison = compare_lines(source, &unjudged, printed);
     if inspection::is_unchecked(source, &comparison, shown, printed) {
         return Comparison { is_unchecked: true, ..Comparison::default() };
     }
     comparison.has_only_comments = !shown.is_empty()
-        && judged.iter().all(|it| matches!(it.1, Edit::Unchecked(_)))
-        && own.iter().all(|it| it.is_empty() || notation::is_comment(it) && !printed.contains(it));
+        && known_edits.iter().all(|it| matches!(it.1, Edit::Unchecked(_)))
+        && unjudged.iter().all(|it| it.is_empty() || notation::is_comment(it) && !printed.contains(it));
     if is_shortened(source, &comparison, shown) {
         comparison.omitted_lines = comparison.distance().1;
         comparison.edits.retain(|it| !it.is_change());
     }
-    if comparison.edits.is_empty() && !judged.is_empty() {
+    if comparison.edits.is_empty() && !known_edits.is_empty() {
         comparison.edits.extend((0..shown.len()).map(Edit::Keep));
     }
-    for (at, edit) in judged {
-        if let Some(kept) = comparison.edits.iter_mut().find(|it| **it == Edit::Keep(at)) {
-            *kept = edit;
+    for (at, edit) in known_edits {
+        if let Some(slot) = comparison.edits.iter_mut().find(|it| **it == Edit::Keep(at)) {
+            *slot = edit;
         }
     }
     let printed_logs = log_order::printed_logs(printed);
@@ -135,7 +135,7 @@ fn is_shortened(source: &CommandInfo, comparison: &Comparison, shown: &[String])
     let has = |part: &str| shown.iter().any(|it| it.contains(part));
     let (mut is_node_omitted, mut is_heading_omitted) = (false, false);
     let is_node = |line: &str| ["M: ", "S: "].iter().any(|it| line.contains(it));
-    let is_true = |edit: &Edit| match edit {
+    let is_acceptable = |edit: &Edit| match edit {
         Edit::Remove(_) => false,
         Edit::Insert(line) => {
             is_node_omitted |= is_node(line);
@@ -155,57 +155,57 @@ fn is_shortened(source: &CommandInfo, comparison: &Comparison, shown: &[String])
         && source.has_word("create,add-node,del-node,reshard")
         && source.errors.is_empty()
         && !source.is_running
-        && comparison.edits.iter().all(is_true)
+        && comparison.edits.iter().all(is_acceptable)
 }
 
 fn compare_lines(source: &CommandInfo, shown: &[String], printed: &[String]) -> Comparison {
-    let reader = LineNormalizer::new(source, printed);
-    let (article, mut ours) = (reader.article(shown), reader.printed(printed, shown));
+    let normalizer = LineNormalizer::new(source, printed);
+    let (article, mut simulated) = (normalizer.article(shown), normalizer.printed(printed, shown));
     let shows_output = shown.iter().any(|it| !it.trim().is_empty() && !notation::is_comment(it));
     let has_gaps = article.iter().any(|it| it.presence == Presence::Omission);
     // After an omission, an item of an unordered reply may have any of its positions.
     let may_move = has_gaps && source.is_reordered();
-    let is_movable = |line: &Line| may_move && ours.iter().any(|it| line.has_same_numbering(it));
+    let is_movable = |line: &Line| may_move && simulated.iter().any(|it| line.has_same_numbering(it));
     let movable: Vec<bool> = article.iter().map(is_movable).collect();
-    let steps_to = |ours: &[Line]| {
-        align(&article, ours, &|row, column| {
-            let (shown, printed) = (&article[row], &ours[column]);
+    let steps_to = |simulated: &[Line]| {
+        align(&article, simulated, &|row, column| {
+            let (shown, printed) = (&article[row], &simulated[column]);
             shown.matches(printed) && (movable[row] || shown.has_same_numbering(printed))
         })
     };
-    let mut steps = if shows_output { steps_to(&ours) } else { Vec::new() };
+    let mut steps = if shows_output { steps_to(&simulated) } else { Vec::new() };
     if steps.iter().any(Step::is_change) {
-        ours = order::match_article_order(
+        simulated = order::match_article_order(
             source,
             &article,
-            ours,
-            reader.printed(&source.untruncated, shown),
+            simulated,
+            normalizer.printed(&source.untruncated, shown),
         );
-        steps = steps_to(&ours);
+        steps = steps_to(&simulated);
     }
     // If no line of an excerpt matches, suggest the whole output.
     if !steps.is_empty() && steps.iter().all(|it| matches!(it, Step::Remove(_))) {
-        steps.extend((0..ours.len()).map(Step::Insert));
+        steps.extend((0..simulated.len()).map(Step::Insert));
     }
     let (mut comparison, mut confirmed) = (Comparison::default(), Vec::new());
     for step in steps {
-        let kept = |row: usize, is_checked: bool| {
+        let keep_edit = |row: usize, is_checked: bool| {
             article[row].index.map(if is_checked { Edit::Keep } else { Edit::Unchecked })
         };
-        let removed = |row: usize| article[row].index.map(Edit::Remove);
+        let remove_edit = |row: usize| article[row].index.map(Edit::Remove);
         let (old, new) = match step {
             Step::Match(row, column) => {
                 if article[row].text.contains(char::is_alphanumeric) {
-                    confirmed.push(ours[column].text.as_str());
+                    confirmed.push(simulated[column].text.as_str());
                 }
-                (kept(row, article[row].has_detail_of(&ours[column])), None)
+                (keep_edit(row, article[row].has_detail_of(&simulated[column])), None)
             }
-            Step::Skip(row) => (kept(row, article[row].presence != Presence::Unchecked), None),
+            Step::Skip(row) => (keep_edit(row, article[row].presence != Presence::Unchecked), None),
             Step::Replace(row, column) => {
-                (removed(row), Some(reader.corrected(&article[row], &ours[column])))
+                (remove_edit(row), Some(normalizer.corrected(&article[row], &simulated[column])))
             }
-            Step::Remove(row) => (removed(row), None),
-            Step::Insert(column) => (None, Some(ours[column].text.clone())),
+            Step::Remove(row) => (remove_edit(row), None),
+            Step::Insert(column) => (None, Some(simulated[column].text.clone())),
         };
         comparison.edits.extend(old.into_iter().chain(new.map(Edit::Insert)));
     }

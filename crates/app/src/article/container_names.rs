@@ -52,21 +52,21 @@ fn aliases<'a>(command: &'a Command, spec: &'a Spec) -> impl Iterator<Item = Ali
 
 fn alias<'a>(word: &'a str, spec: &'a Spec) -> Option<Alias<'a>> {
     let (start, number) = word.rsplit_once(['_', '-'])?;
-    let is_own = |name: &str| name.starts_with(&word[..=start.len()]) || name == start;
+    let is_simulated = |name: &str| name.starts_with(&word[..=start.len()]) || name == start;
     if !number.starts_with(|it: char| it == '$' || it.is_ascii_digit())
-        || spec.containers.iter().any(|it| is_own(&it.name) || is_own(&it.service))
+        || spec.containers.iter().any(|it| is_simulated(&it.name) || is_simulated(&it.service))
     {
         return None;
     }
-    let sign = &word[start.len()..=start.len()];
-    let found = spec.containers.iter().filter_map(|it| {
-        let (own_start, service) = (it.name.rsplit_once('-')?.0, it.service.as_str());
+    let separator = &word[start.len()..=start.len()];
+    let candidates = spec.containers.iter().filter_map(|it| {
+        let (simulated_start, service) = (it.name.rsplit_once('-')?.0, it.service.as_str());
         Some(Alias {
-            project: start.strip_suffix(service)?.strip_suffix(sign)?,
-            own_project: own_start.strip_suffix(service)?.strip_suffix('-')?,
-            is_v1: sign == "_",
-            own_name: format!("{own_start}-{number}"),
+            project: start.strip_suffix(service)?.strip_suffix(separator)?,
+            own_project: simulated_start.strip_suffix(service)?.strip_suffix('-')?,
+            is_v1: separator == "_",
+            own_name: format!("{simulated_start}-{number}"),
         })
     });
-    found.min_by_key(|it| it.project.len())
+    candidates.min_by_key(|it| it.project.len())
 }

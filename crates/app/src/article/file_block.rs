@@ -25,28 +25,28 @@ pub(super) struct PrintedFile {
 pub(super) fn expand(name: &str, text: &str) -> Result<Vec<PrintedFile>, String> {
     let text = after_opening_commands(name, text).unwrap_or(text);
     let braces =
-        name.split_once('{').and_then(|(start, rest)| Some((start, rest.split_once('}')?)));
-    let (start, (list, end)) = braces.unwrap_or((name, ("", "")));
+        name.split_once('{').and_then(|(prefix, rest)| Some((prefix, rest.split_once('}')?)));
+    let (prefix, (brace_list, suffix)) = braces.unwrap_or((name, ("", "")));
     let values =
-        values(list).filter(|it| (1..=MAX_FILES).contains(&it.len()) && !end.contains('{'));
+        values(brace_list).filter(|it| (1..=MAX_FILES).contains(&it.len()) && !suffix.contains('{'));
     let values = values.filter(|it| it.len() * text.len() <= MAX_EXPANDED_BYTES).ok_or_else(|| {
         format!("file={name} must give 1 to {MAX_FILES} files of 1 MB in all, with at most one {{1..3}} or {{a,b}}")
     })?;
-    let names: Vec<String> = values.iter().map(|value| format!("{start}{value}{end}")).collect();
-    let copy = |value: &String| {
+    let names: Vec<String> = values.iter().map(|value| format!("{prefix}{value}{suffix}")).collect();
+    let text_for = |value: &String| {
         if values[0].len() < MIN_REPLACED_LENGTH {
             text.to_owned()
         } else {
             text.replace(&values[0], value)
         }
     };
-    let texts = sections(&names, text).unwrap_or_else(|| values.iter().map(copy).collect());
-    let file = |(name, text): (&String, String)| {
+    let texts = sections(&names, text).unwrap_or_else(|| values.iter().map(text_for).collect());
+    let make_file = |(name, text): (&String, String)| {
         let path = clean_path(name)
             .ok_or_else(|| format!("file={name} names no file inside the project"))?;
         Ok(PrintedFile { path, text })
     };
-    names.iter().zip(texts).map(file).collect()
+    names.iter().zip(texts).map(make_file).collect()
 }
 
 /// The text below a first line such as `vi FILE`, or below the commands that lead up to creating the file `name`.
@@ -56,9 +56,9 @@ fn after_opening_commands<'a>(name: &str, text: &'a str) -> Option<&'a str> {
         let (line, after) = rest.split_once('\n')?;
         let command = split_prompt(line, false).map_or(line, |it| it.1);
         let (program, path) = split_word(command.trim_start_matches("sudo ").trim_start());
-        let opens = file_command(command).is_some();
-        let is_own = path.trim().rsplit('/').next() == name.rsplit('/').next();
-        if opens && rest.len() == text.len() || is_own && (opens || program == "touch") {
+        let opens_file = file_command(command).is_some();
+        let is_same_file = path.trim().rsplit('/').next() == name.rsplit('/').next();
+        if opens_file && rest.len() == text.len() || is_same_file && (opens_file || program == "touch") {
             return Some(after.trim_start_matches('\n'));
         }
         if !is_comment(line) && !["cd", "mkdir"].contains(&program) {
@@ -68,6 +68,7 @@ fn after_opening_commands<'a>(name: &str, text: &'a str) -> Option<&'a str> {
     }
 }
 
+/// The values in braces: `7000..7002` gives 7000, 7001 and 7002, and `a,b` gives a and b.
 fn values(list: &str) -> Option<Vec<String>> {
     let Some((first, last)) = list.split_once("..") else {
         return Some(list.split(',').map(str::to_owned).collect());
@@ -80,8 +81,8 @@ fn values(list: &str) -> Option<Vec<String>> {
 fn sections(names: &[String], text: &str) -> Option<Vec<String>> {
     let (mut texts, mut current) = (vec![String::new(); names.len()], 0);
     for line in text.split_inclusive('\n') {
-        let named = names.iter().position(|name| line.starts_with('#') && line.contains(name));
-        current = named.unwrap_or(current);
+        let named_index = names.iter().position(|name| line.starts_with('#') && line.contains(name));
+        current = named_index.unwrap_or(current);
         texts[current].push_str(line);
     }
     texts.iter().all(|it| !it.is_empty()).then_some(texts)

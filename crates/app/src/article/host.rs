@@ -14,11 +14,11 @@ const REMOTE_ACCESS: [&str; 5] = ["protected-mode", "bind", "requirepass", "dock
 
 /// The author's machine, or `None` if the article starts no servers in its own terminal and so does not need it.
 pub(super) fn read(commands: &[&Command], is_empty_lab: bool) -> Option<ArticleHost> {
-    let starts = |it: &&Command| {
+    let starts_server = |it: &&Command| {
         it.text.contains("redis-server")
             || docker_call(&it.text).is_some_and(|call| call.is_attached_up())
     };
-    (is_empty_lab || commands.iter().any(starts)).then(|| {
+    (is_empty_lab || commands.iter().any(starts_server)).then(|| {
         let listings = commands.iter().filter(|it| it.text.contains("ps "));
         let pids = listings.flat_map(|it| &it.output).filter_map(|line| process(line)).collect();
         ArticleHost { address: address(commands), pids }
@@ -38,16 +38,16 @@ pub(super) fn mark_other_hosts(blocks: &mut [Block]) {
     let words: BTreeSet<&str> = words.map(|it| it.trim_matches(['-', '.'])).collect();
     let is_loopback_only = LOCAL_HOSTS.iter().any(|it| words.contains(it))
         && !REMOTE_ACCESS.iter().any(|it| words.contains(it));
-    let unnamed = commands.iter().map(|command| {
+    let prompt_only_hosts = commands.iter().map(|command| {
         let (host, _) = command.target.rsplit_once(':')?;
         (!words.contains(host) && !LOCAL_HOSTS.contains(&host)).then_some(host)
     });
-    let own = unnamed
+    let author_host = prompt_only_hosts
         .clone()
         .flatten()
         .next()
         .filter(|_| !is_loopback_only && address(&commands).is_none());
-    let marks: Vec<bool> = unnamed.map(|host| host.is_some() && host != own).collect();
+    let marks: Vec<bool> = prompt_only_hosts.map(|host| host.is_some() && host != author_host).collect();
     for (command, is_other) in blocks.iter_mut().flat_map(|it| &mut it.commands).zip(marks) {
         command.is_other_host = is_other;
     }

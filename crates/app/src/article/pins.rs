@@ -38,10 +38,10 @@ pub(crate) fn apply(session: &mut Session, commands: &[&Command]) -> Result<(), 
         pins.ids.clear();
     }
     // If all ids are those that this seed generates, the output was copied from this very run.
-    let is_own = |id: NodeId| world.container_of_any_id(id).is_some();
-    let has_own_ids = pins.ids.iter().filter_map(|it| it.1.id()).all(is_own);
+    let is_generated = |id: NodeId| world.container_of_any_id(id).is_some();
+    let has_generated_ids = pins.ids.iter().filter_map(|it| it.1.id()).all(is_generated);
     let is_preset = CreatePins::of(world.spec()).is_pinned();
-    if is_preset || !has_own_ids || ids.shown.is_empty() {
+    if is_preset || !has_generated_ids || ids.shown.is_empty() {
         pins.orders = steps.iter().filter_map(order).collect();
         add_roles(&mut pins, &steps, &listings);
     } else {
@@ -74,7 +74,7 @@ fn id_events(
             ));
         }
     }
-    let mut event: fn(NodeId) -> IdEvent = IdEvent::Shown;
+    let mut make_event: fn(NodeId) -> IdEvent = IdEvent::Shown;
     let mut has_started = world.nodes().next().is_some();
     for (step, listing) in steps.iter().zip(listings) {
         // Before the cluster has started, a removal only cleans up after an earlier attempt.
@@ -83,13 +83,13 @@ fn id_events(
         }
         has_started |= ["--cluster", "meet", "up"].iter().any(|it| step.has(it));
         if step.has("rm") || step.has("down") {
-            event = IdEvent::ShownAfterRemoval;
+            make_event = IdEvent::ShownAfterRemoval;
         }
         if step.has("reset") && step.has("hard") && !step.is_refused() {
             events.push((step.server.clone().unwrap_or_default(), IdEvent::Reset));
         }
         events.extend(
-            listing.iter().filter_map(|it| Some((names.remove(&it.id)?.clone(), event(it.id)))),
+            listing.iter().filter_map(|it| Some((names.remove(&it.id)?.clone(), make_event(it.id)))),
         );
     }
     events
@@ -97,11 +97,11 @@ fn id_events(
 
 /// The servers whose container or files a command removes. Other words of the command match no server.
 fn removals(step: &Step) -> Vec<(ServerName, IdEvent)> {
-    let named = |word: &&str| match word.parse() {
+    let server_name = |word: &&str| match word.parse() {
         Ok(port) => step::name("", port),
         Err(_) => ServerName { host: (*word).into(), port: None },
     };
-    let operands = |verb: &str| step.after(verb).iter().filter(|it| !it.is_empty()).map(named);
+    let operands = |verb: &str| step.after(verb).iter().filter(|it| !it.is_empty()).map(server_name);
     let mut lost: Vec<_> = operands("lose-disk").collect();
     if step.after("rm").iter().any(|it| it.ends_with(".conf") || it.ends_with('*')) {
         lost.extend(step.server.clone());

@@ -38,17 +38,17 @@ pub struct Project {
 /// Groups an article's blocks by cluster, as `embed/parts/block-clusters.js` does before an iframe exists.
 pub fn group(blocks: &[Block], default_name: Option<&str>) -> Result<Vec<Project>, ReadError> {
     let mut clusters: Vec<(&str, Vec<Block>)> = Vec::new();
-    let (mut previous, mut continued) = (None, None);
+    let (mut previous, mut continued_index) = (None, None);
     for block in blocks {
         let own_name = block.options.get("cluster").map(String::as_str);
         let name = own_name.or(default_name).unwrap_or_default();
         let is_output = block.kind == BlockKind::Output;
-        let implied = if is_output {
+        let implied_index = if is_output {
             previous
         } else {
-            continued.filter(|_| !block.options.contains_key("topic"))
+            continued_index.filter(|_| !block.options.contains_key("topic"))
         };
-        let index = implied
+        let index = implied_index
             .filter(|_| own_name.is_none() && !block.names_lab())
             .or_else(|| clusters.iter().position(|it| !name.is_empty() && it.0 == name))
             .unwrap_or(clusters.len());
@@ -64,7 +64,7 @@ pub fn group(blocks: &[Block], default_name: Option<&str>) -> Result<Vec<Project
         clusters[index].1.push(block.clone());
         previous = Some(index);
         if !block.files.is_empty() || is_empty_lab(&block.options) {
-            continued = previous;
+            continued_index = previous;
         }
     }
     clusters.into_iter().map(|(_, blocks)| Project::new(blocks)).collect()
@@ -127,10 +127,10 @@ impl Project {
         };
         let has_up =
             |line: &str| line.contains("compose") && line.split([' ', ';']).any(|it| it == "up");
-        let starts = |it: &Command| has_up(&it.text) || it.text.starts_with("redis-server ");
+        let is_start_command = |it: &Command| has_up(&it.text) || it.text.starts_with("redis-server ");
         let has_script =
             files().flat_map(|file| file.text.lines()).any(|it| !it.contains('#') && has_up(it));
-        if !is_empty_lab(&self.options) || has_script || self.commands().any(starts) {
+        if !is_empty_lab(&self.options) || has_script || self.commands().any(is_start_command) {
             return;
         }
         let text = match Files::new().with(path, "").compose_file() {

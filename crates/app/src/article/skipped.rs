@@ -21,16 +21,16 @@ pub(super) fn mark(blocks: &mut [Block], is_empty_lab: bool) {
     let texts = commands.iter().flat_map(|it| it.typed_lines.iter().chain(&it.output));
     let texts: Vec<&String> =
         files.chain(texts).chain(commands.iter().map(|it| &it.text)).collect();
-    let has = |part: &str| texts.iter().any(|it| it.contains(part));
+    let mentions = |part: &str| texts.iter().any(|it| it.contains(part));
     // Skip unused networks, because only the first network can get the subnet that the article shows.
     let needs_subnet = is_empty_lab
-        && has("compose")
-        && (has("172.") || has("192.168."))
-        && !["external", "--net", "network_mode", "network ls"].into_iter().any(has);
-    let builds = is_empty_lab && commands.iter().any(|it| DOWNLOAD.is_match(&it.text));
+        && mentions("compose")
+        && (mentions("172.") || mentions("192.168."))
+        && !["external", "--net", "network_mode", "network ls"].into_iter().any(mentions);
+    let builds_redis = is_empty_lab && commands.iter().any(|it| DOWNLOAD.is_match(&it.text));
     let reason = |(at, command): (usize, &&Command)| {
         let text = command.text.as_str();
-        if builds && (DOWNLOAD.is_match(text) || BUILD.is_match(text)) {
+        if builds_redis && (DOWNLOAD.is_match(text) || BUILD.is_match(text)) {
             Some("block-skipped-install")
         } else if ROOT_LOGIN.is_match(text) {
             Some("block-skipped-login")

@@ -106,9 +106,9 @@ impl PendingWait {
     /// The part of the stated wait that no `sleep` takes. A `sleep` makes a lower bound exact.
     fn remainder(&self) -> Option<Millis> {
         let rest = self.stated?.0 - self.slept.0;
-        let settles = self.is_lower_bound && self.history.has_cluster_change && self.slept.0 == 0;
+        let needs_settling = self.is_lower_bound && self.history.has_cluster_change && self.slept.0 == 0;
         let spare = (MAX_WAIT_S * 1000).saturating_sub(rest);
-        Some(Millis(rest + if settles { SETTLING_TIME.0.min(spare) } else { 0 }))
+        Some(Millis(rest + if needs_settling { SETTLING_TIME.0.min(spare) } else { 0 }))
     }
 
     /// Adds the `sleep` commands among the parts of a line, up to the first part that changes the cluster.
@@ -130,26 +130,26 @@ impl PendingWait {
         let text = without_comment(&command.text);
         let is_sleep = sleep_us(text).is_some();
         let is_blocking = !is_sleep && has_word(text, BLOCKING_WORDS);
-        let follows = |comment: &WaitComment| {
+        let waits_after_command = |comment: &WaitComment| {
             comment.earlier_commands.is_some_and(|it| has_word(text, it)) && is_change(text)
         };
         // A comment such as "Stop both and wait" may precede several commands.
-        if !(later.iter().all(follows)
+        if !(later.iter().all(waits_after_command)
             && command.wait_comments.is_empty()
             && command.trailing_wait_comment.is_none())
         {
             later.drain(..).for_each(|it| self.add_comment(&it));
         }
-        let remark = command.trailing_wait_comment.iter().filter(|_| !is_sleep).map(|it| {
+        let trailing = command.trailing_wait_comment.iter().filter(|_| !is_sleep).map(|it| {
             let is_next =
                 it.is_instruction || it.is_next_step && has_word(text, comment::STOP_WORDS);
             (it, is_next && is_change(text))
         });
-        for (comment, is_later) in command.wait_comments.iter().map(|it| (it, false)).chain(remark)
+        for (comment, is_later) in command.wait_comments.iter().map(|it| (it, false)).chain(trailing)
         {
             if describes_argument(comment, text) {
                 self.mention(comment);
-            } else if is_later || follows(comment) {
+            } else if is_later || waits_after_command(comment) {
                 later.push(comment.clone());
             } else if !(is_blocking && comment.is_instruction && comment.has_other_words) {
                 self.add_comment(comment);
@@ -209,7 +209,7 @@ fn describes_argument(comment: &WaitComment, text: &str) -> bool {
         && numbers.any(|it| 0 < it && [it, it.saturating_mul(1000)].contains(&comment.length.0))
 }
 
-/// The comments about waiting among the remarks at the end of `lines`.
+/// The comments about waiting among the comments at the end of `lines`.
 pub(super) fn final_comments(lines: &[String]) -> Vec<WaitComment> {
     let mut comments = Vec::new();
     for line in lines.iter().rev() {
@@ -224,7 +224,7 @@ pub(super) fn final_comments(lines: &[String]) -> Vec<WaitComment> {
     comments
 }
 
-/// An instruction to wait at the end of a line of output. Any other remark there is about that output.
+/// An instruction to wait at the end of a line of output. Any other comment there is about that output.
 fn wait_beside_output(line: &str) -> Option<WaitComment> {
     let comment = WaitComment::read(line.strip_prefix(without_trailing_comment(line))?)?;
     (comment.is_stated()

@@ -15,39 +15,39 @@ const DELETE_KEYS: &str = "delete keys";
 /// Describes the timestamped actions in `acts`. A shell line counts as one action, whatever else it does at that
 /// moment.
 pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String> {
-    let mut shelled = None;
-    let own = |(at, action): &&(u64, Action)| match action {
+    let mut shell_line_at = None;
+    let is_separate = |(at, action): &&(u64, Action)| match action {
         Action::Shell { .. } => {
-            shelled = Some(*at);
+            shell_line_at = Some(*at);
             true
         }
         Action::Type { .. } => true,
-        _ => shelled != Some(*at),
+        _ => shell_line_at != Some(*at),
     };
-    let mut all: Vec<_> =
-        acts.iter().filter(own).filter_map(|(_, action)| describe_action(run, action)).collect();
-    all.dedup_by(|one, other| one == other && one == DELETE_KEYS);
-    all
+    let mut descriptions: Vec<_> =
+        acts.iter().filter(is_separate).filter_map(|(_, action)| describe_action(run, action)).collect();
+    descriptions.dedup_by(|one, other| one == other && one == DELETE_KEYS);
+    descriptions
 }
 
 /// Describes one action, such as `start 7001` or `cluster failover`. `None` if the action changes nothing.
 pub(crate) fn describe_action(run: &Run, action: &Action) -> Option<String> {
-    let on = |name: &str, ix: &ContainerIx| Some(format!("{name} {}", run.name_of(*ix)));
+    let on_node = |name: &str, ix: &ContainerIx| Some(format!("{name} {}", run.name_of(*ix)));
     match action {
         Action::Shell { line, .. } => Some(line.clone()),
         _ if !action_impact::changes(action) => None,
-        Action::Kill(ix) if run.world().has_docker() => on("kill-container", ix),
-        Action::Kill(ix) | Action::KillProcess(ix) => on("kill", ix),
-        Action::Crash(ix) => on("crash", ix),
-        Action::Terminate(ix) | Action::Stop(ix) => on("stop", ix),
-        Action::Start(ix) => on("start", ix),
-        Action::Restart(ix) => on("restart", ix),
-        Action::Remove { node, .. } => on("remove", node),
-        Action::Pause(ix) => on("pause", ix),
-        Action::Resume(ix) => on("resume", ix),
-        Action::LoseDisk(ix) => on("lose-disk", ix),
-        Action::LosePower(all) => on("lose-power", all.first()?),
-        Action::Clock { node, .. } => on("clock", node),
+        Action::Kill(ix) if run.world().has_docker() => on_node("kill-container", ix),
+        Action::Kill(ix) | Action::KillProcess(ix) => on_node("kill", ix),
+        Action::Crash(ix) => on_node("crash", ix),
+        Action::Terminate(ix) | Action::Stop(ix) => on_node("stop", ix),
+        Action::Start(ix) => on_node("start", ix),
+        Action::Restart(ix) => on_node("restart", ix),
+        Action::Remove { node, .. } => on_node("remove", node),
+        Action::Pause(ix) => on_node("pause", ix),
+        Action::Resume(ix) => on_node("resume", ix),
+        Action::LoseDisk(ix) => on_node("lose-disk", ix),
+        Action::LosePower(nodes) => on_node("lose-power", nodes.first()?),
+        Action::Clock { node, .. } => on_node("clock", node),
         Action::AddServer { .. } => Some("add".into()),
         Action::Rule(rule) => Some(format!("partition {}", group(run, &rule.from))),
         Action::RemoveRule(_) | Action::Heal => Some("heal".into()),
@@ -115,7 +115,7 @@ fn application(spec: &ApplicationSpec) -> String {
 }
 
 fn group(run: &Run, group: &PlaceSet) -> String {
-    let (places, but) = match group {
+    let (places, prefix) = match group {
         PlaceSet::Everyone => return "all".into(),
         PlaceSet::Only(places) => (places, ""),
         PlaceSet::AllBut(places) => (places, "all but "),
@@ -124,7 +124,7 @@ fn group(run: &Run, group: &PlaceSet) -> String {
         Place::Host => "host".into(),
         Place::Container(ix) => run.name_of(*ix),
     };
-    format!("{but}{}", places.iter().map(name).collect::<Vec<_>>().join(" "))
+    format!("{prefix}{}", places.iter().map(name).collect::<Vec<_>>().join(" "))
 }
 
 /// The first command that was rejected, its error message and its time.
@@ -138,7 +138,7 @@ pub(crate) fn first_refusal(run: &Run, log: &[Entry]) -> Option<(String, String,
 
 /// The first command that failed with this error code, even if it only reads, and when it was sent.
 pub(super) fn first_failure_with(run: &Run, log: &[Entry], code: &str) -> Option<(String, Time)> {
-    let (action, .., at) = refusals(run, log).find(|(_, own, ..)| *own == Some(code))?;
+    let (action, .., at) = refusals(run, log).find(|(_, error_code, ..)| *error_code == Some(code))?;
     Some((describe_action(run, action).or_else(|| command(action))?, at))
 }
 

@@ -28,12 +28,12 @@ impl Grader {
     /// The assignment with this index as students get it; None without exercises.
     pub(crate) fn homework(&self, index: usize) -> Option<Assignment> {
         let saved = self.book.assignments.get(index)?;
-        let known = saved.exercises.iter().filter_map(|key| self.catalog.find(key));
+        let exercises = saved.exercises.iter().filter_map(|key| self.catalog.find(key));
         let homework = Assignment {
             id: saved.id,
             withholds_solutions: saved.withholds_solutions,
             has_points: saved.has_points,
-            ..Assignment::new(saved.title.trim(), known.map(Handout::of).collect())
+            ..Assignment::new(saved.title.trim(), exercises.map(Handout::of).collect())
         };
         Some(homework).filter(|it| !it.exercises.is_empty())
     }
@@ -226,10 +226,10 @@ impl ClassroomHandler<'_> {
     pub(super) fn show_assignment_of_chosen(&mut self) {
         let (grader, count) =
             (&self.classroom.grader, self.classroom.grader.book.assignments.len());
-        let has_it = |index: &usize| {
+        let has_exercise = |index: &usize| {
             self.classroom.chosen.as_ref().is_some_and(|it| grader.is_in(Some(*index), &it.digest))
         };
-        self.classroom.state.assignment = Some((0..count).rfind(has_it).unwrap_or(count));
+        self.classroom.state.assignment = Some((0..count).rfind(has_exercise).unwrap_or(count));
     }
 }
 

@@ -63,9 +63,9 @@ impl ClassroomHandler<'_> {
         records.save_record(&record_id(&grader.book), &grader.book);
         let assigned = grader.book.assignments.iter().flat_map(|it| &it.exercises);
         let used = assigned.chain(grader.book.entries.iter().map(|it| &it.exercise));
-        for own in &self.classroom.teacher_storage.exercises {
-            if used.clone().any(|key| grader.column(key) == own.digest) {
-                records.save_record(&own.digest, own);
+        for exercise in &self.classroom.teacher_storage.exercises {
+            if used.clone().any(|key| grader.column(key) == exercise.digest) {
+                records.save_record(&exercise.digest, exercise);
             }
         }
         self.cx
@@ -96,9 +96,9 @@ impl ClassroomHandler<'_> {
     fn import_gradebooks(&mut self, backup: &mut Storage) -> usize {
         let (present, mut added) = (self.saved_gradebooks(), 0);
         for copy in merged(backup.load()).into_iter().rev() {
-            let own = present.iter().find(|it| it.id == copy.id);
-            let book = merged([copy].into_iter().chain(own.cloned()).collect()).remove(0);
-            if own != Some(&book) {
+            let existing = present.iter().find(|it| it.id == copy.id);
+            let book = merged([copy].into_iter().chain(existing.cloned()).collect()).remove(0);
+            if existing != Some(&book) {
                 self.stage_gradebook(&record_id(&book), Some(book));
                 added += 1;
             }
@@ -136,7 +136,7 @@ impl Records<'_> {
         let mut added = 0;
         for copy in backup.copies(T::KIND) {
             let Some(value) = backup.read::<T>(&copy.key) else { continue };
-            if !present.iter().any(|own| own.contains(&value)) {
+            if !present.iter().any(|existing| existing.contains(&value)) {
                 let json = serde_json::to_string(&value).unwrap_or_default();
                 self.storage.needs_persistence = true;
                 let write = self.storage.import(T::KIND, &copy, &json);

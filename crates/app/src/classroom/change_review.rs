@@ -147,15 +147,15 @@ impl ClassroomHandler<'_> {
     fn graders(&mut self) -> Vec<[Grader; 2]> {
         let stored = latest_wordings(self.storage.load());
         let catalogs =
-            [&stored, &self.classroom.teacher_storage.exercises].map(|own| self.catalog(own));
+            [&stored, &self.classroom.teacher_storage.exercises].map(|exercises| self.catalog(exercises));
         let (changed, affected) = (self.saved_gradebooks(), self.affected_gradebooks());
-        let grader =
+        let make_grader =
             |book, catalog: &Catalog| self.classroom.grader.with_book(book, catalog.clone());
-        let pair = |old: Gradebook| {
+        let grader_pair = |old: Gradebook| {
             let new = changed.iter().find(|it| it.id == old.id).cloned().unwrap_or_default();
-            [grader(old, &catalogs[0]), grader(new, &catalogs[1])]
+            [make_grader(old, &catalogs[0]), make_grader(new, &catalogs[1])]
         };
-        affected.into_iter().map(pair).collect()
+        affected.into_iter().map(grader_pair).collect()
     }
 
     /// Saves the change, if the question with this id is still the one that is asked.
@@ -177,14 +177,14 @@ impl ClassroomHandler<'_> {
         if self.classroom.change.question().is_none() {
             return;
         }
-        let (state, taken) = self.take_change().before;
+        let (state, last_removed) = self.take_change().before;
         let classroom = &mut *self.classroom;
         classroom.state = ClassroomState { is_active: true, tab: classroom.state.tab, ..state };
         (
             classroom.teacher_storage.last_removed,
             classroom.exercise_notice,
             classroom.catalog_source,
-        ) = (taken, None, None);
+        ) = (last_removed, None, None);
         (classroom.grader.report, classroom.grader.roster_file) = (InputReport::default(), None);
         classroom.feedback.invalid_scores.clear();
         self.storage.imported = None;

@@ -40,8 +40,8 @@ pub(crate) enum ImportOutcome {
 }
 
 /// The text of a built-in or an own class.
-pub(crate) fn file<'a>(class: &'a Lessons, classroom: &'a Classroom, id: &str) -> Option<&'a str> {
-    let built_in = class.course_files.iter().find(|it| it.0 == id).map(|it| it.1.as_str());
+pub(crate) fn file<'a>(lessons: &'a Lessons, classroom: &'a Classroom, id: &str) -> Option<&'a str> {
+    let built_in = lessons.course_files.iter().find(|it| it.0 == id).map(|it| it.1.as_str());
     built_in.or_else(|| classroom.teacher_storage.class(id).map(|it| it.text.as_str()))
 }
 
@@ -56,11 +56,11 @@ pub(crate) fn own_exercises(classroom: &Classroom) -> Vec<Lesson> {
 }
 
 /// Parses a class into a course. `None` if there is no such class, or its file is invalid.
-pub(crate) fn course(class: &Lessons, classroom: &Classroom, id: &str) -> Option<Course> {
-    let own = own_exercises(classroom);
+pub(crate) fn course(lessons: &Lessons, classroom: &Classroom, id: &str) -> Option<Course> {
+    let teacher_exercises = own_exercises(classroom);
     Course::parse_class(
-        file(class, classroom, id)?,
-        &own.iter().chain(class.library()).collect::<Vec<_>>(),
+        file(lessons, classroom, id)?,
+        &teacher_exercises.iter().chain(lessons.library()).collect::<Vec<_>>(),
     )
     .ok()
 }
@@ -135,7 +135,7 @@ impl ClassroomHandler<'_> {
             let name = Some(upload.path.clone())
                 .filter(|it| !it.is_empty())
                 .or_else(|| Course::title_in(&text));
-            let is_same = |own: &OwnClass| trimmed(&own.text).trim() == text.trim();
+            let is_same = |saved: &OwnClass| trimmed(&saved.text).trim() == text.trim();
             let outcome = if MAX_CLASS_BYTES < text.len() {
                 ImportOutcome::TooLarge
             } else if self.classroom.teacher_storage.classes.iter().any(is_same) {

@@ -37,7 +37,7 @@ pub struct ExerciseDraft {
     /// The world at the starting moment. After a reload it is replayed from `link`.
     #[serde(skip)]
     world: OnceCell<Option<World>>,
-    /// The position of the starting moment in the run that `life` identifies.
+    /// The position of the starting moment in the run that `run_instance_id` identifies.
     begin: PartStart,
     #[serde(rename = "life")]
     pub(crate) run_instance_id: u64,
@@ -57,15 +57,15 @@ pub enum CheckStatus {
 
 impl ExerciseDraft {
     /// Creates a draft that starts at the cursor, to which `moment` links. It copies the text and checks of
-    /// `words_of`.
+    /// `previous`.
     pub(crate) fn new(
         run: &Run,
         moment: SharedMoment,
-        words_of: Option<ExerciseDraft>,
+        previous: Option<ExerciseDraft>,
     ) -> ExerciseDraft {
         let begin = PartStart { mark: run.mark(), at: run.world().now(), log_len: run.log().len() };
         let (title, task, checks) =
-            words_of.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();
+            previous.map(|it| (it.title, it.task, it.checks)).unwrap_or_default();
         let world = Some(run.world().clone()).into();
         ExerciseDraft {
             title,
@@ -99,10 +99,10 @@ impl ExerciseDraft {
                 self.checks
                     .get_mut(nth)
                     .into_iter()
-                    .for_each(|own| own.description.clone_from(&description));
+                    .for_each(|edited| edited.description.clone_from(&description));
             }
-            AuthorMessage::SetCondition(nth, ask) => {
-                self.checks.get_mut(nth).into_iter().for_each(|own| own.condition.clone_from(&ask));
+            AuthorMessage::SetCondition(nth, new_condition) => {
+                self.checks.get_mut(nth).into_iter().for_each(|edited| edited.condition.clone_from(&new_condition));
             }
             AuthorMessage::RemoveCheck(nth) if nth < self.checks.len() => {
                 self.checks.remove(nth);
@@ -124,14 +124,14 @@ impl ExerciseDraft {
 
     /// Whether the author has not acted since the draft's starting moment, so that only time has passed.
     pub(crate) fn has_only_waited(&self, run: &Run) -> bool {
-        let acts = run.played_actions_since(&self.begin.mark, self.begin.at);
-        acts.is_some_and(<[_]>::is_empty)
+        let actions = run.played_actions_since(&self.begin.mark, self.begin.at);
+        actions.is_some_and(<[_]>::is_empty)
     }
 
-    /// Evaluates the check expression `ask` at the draft's start and at the run's cursor.
-    pub(crate) fn check_status(&self, run: Option<&Run>, ask: &str) -> CheckStatus {
-        let ask = match Expression::read(ask, 1) {
-            Ok(ask) => ask,
+    /// Evaluates the expression `condition` at the draft's start and at the run's cursor.
+    pub(crate) fn check_status(&self, run: Option<&Run>, condition: &str) -> CheckStatus {
+        let condition = match Expression::read(condition, 1) {
+            Ok(condition) => condition,
             Err(error) => return CheckStatus::Invalid(error),
         };
         let run = run.filter(|run| run.instance_id() == self.run_instance_id);
@@ -139,13 +139,13 @@ impl ExerciseDraft {
             return CheckStatus::Evaluated(false, None);
         };
         let (begin, now) = (self.begin, run.world().now());
-        let then = with_check_context(run, begin, |seen| {
-            ask.holds(&CheckContext { world, log: &[], now: begin.at, ..*seen })
+        let holds_at_start = with_check_context(run, begin, |context| {
+            condition.holds(&CheckContext { world, log: &[], now: begin.at, ..*context })
         });
-        let later = run.played_actions_since(&begin.mark, begin.at).filter(|_| begin.at < now);
+        let later_actions = run.played_actions_since(&begin.mark, begin.at).filter(|_| begin.at < now);
         CheckStatus::Evaluated(
-            then,
-            later.map(|_| with_check_context(run, begin, |seen| ask.holds(seen))),
+            holds_at_start,
+            later_actions.map(|_| with_check_context(run, begin, |context| condition.holds(context))),
         )
     }
 }
@@ -161,15 +161,15 @@ impl ExerciseDraft {
     }
     /// The draft as the text of an exercise file.
     pub fn text(&self) -> String {
-        let line = |text: &str| {
+        let one_line = |text: &str| {
             self.secrets.replace(text).split_whitespace().collect::<Vec<_>>().join(" ")
         };
-        let checks = self.checks.iter().map(|own| {
+        let checks = self.checks.iter().map(|check| {
             let (mark, description) =
-                (if own.is_invariant { '!' } else { '-' }, escape_braces(&line(&own.description)));
-            format!("{mark} {description} => {}\n", line(&own.condition))
+                (if check.is_invariant { '!' } else { '-' }, escape_braces(&one_line(&check.description)));
+            format!("{mark} {description} => {}\n", one_line(&check.condition))
         });
-        let title = line(&self.title);
+        let title = one_line(&self.title);
         let task = self
             .secrets
             .replace(&self.task)

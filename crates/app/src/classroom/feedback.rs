@@ -107,15 +107,15 @@ impl FeedbackState {
     }
 
     /// Replays a piece of the report's hand-ins, one hand-in at a time.
-    pub(crate) fn replay(&mut self, class: &Lessons) {
-        let lessons = (class.loaded_library.as_ref().map(|(lang, _)| *lang), class.has_load_failed);
+    pub(crate) fn replay(&mut self, lesson_state: &Lessons) {
+        let lessons = (lesson_state.loaded_library.as_ref().map(|(lang, _)| *lang), lesson_state.has_load_failed);
         if std::mem::replace(&mut self.lessons, lessons) != lessons {
             self.reviews.clear();
         }
         if let Some(review) = self.reviews.last_mut().filter(|it| it.is_running()) {
             review.step();
         } else if let Some(next) = self.report.exercises.get(self.reviews.len()) {
-            self.reviews.push(WorkReview::new(next.work.as_ref(), class));
+            self.reviews.push(WorkReview::new(next.work.as_ref(), lesson_state));
         }
     }
 }

@@ -44,7 +44,7 @@ pub struct TaskResult {
     pub matches_recording: Option<bool>,
     /// A link for watching the replayed run.
     pub link: String,
-    /// Why the part could not be graded. With an error, no goal is reached and `way` and `link` are empty.
+    /// Why the part could not be graded. With an error, no goal is reached and `actions` and `link` are empty.
     #[serde(default)]
     pub error: Option<PartError>,
 }

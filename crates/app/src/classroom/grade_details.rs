@@ -52,12 +52,12 @@ pub struct GradedAnswer {
 }
 
 impl GradeDetails {
-    pub(super) fn new(lesson: &Lesson, hand: &HandIn, log: &AnswerLog) -> GradeDetails {
+    pub(super) fn new(lesson: &Lesson, hand_in: &HandIn, log: &AnswerLog) -> GradeDetails {
         let was_opened = |part: &usize| match &lesson.parts[*part].task {
             // Hand-ins without a log count the solution as the last hint.
             Task::Exercise(exercise) if log.is_empty() && !exercise.solution.is_empty() => {
                 let hints = exercise.hints_before_solution();
-                hand.parts.iter().any(|work| work.part == *part && hints < work.hints)
+                hand_in.parts.iter().any(|work| work.part == *part && hints < work.hints)
             }
             _ => log.solutions.contains(part),
         };

@@ -54,7 +54,7 @@ struct ActiveReplay {
     /// The world's count of handled events at which the part's budget ends.
     last_event: u64,
     played: usize,
-    /// The description of the last action. It and `wrong` are paired with the microseconds since the part began.
+    /// The description of the last action. It and `mistake` are paired with the microseconds since the part began.
     last_action: Option<(String, u64)>,
     mistake: Option<(TaskMistake, u64)>,
     /// Which graded questions are answered correctly.
@@ -100,8 +100,8 @@ impl Grading {
     /// Grades to the end without yielding, in pieces of `piece` events. Also returns the graded answers.
     pub fn finish(mut self, piece: u64) -> Result<(Grade, GradeDetails), HandInError> {
         loop {
-            if let Some(came) = self.advance(piece) {
-                return Ok((came?, self.details));
+            if let Some(result) = self.advance(piece) {
+                return Ok((result?, self.details));
             }
         }
     }
@@ -125,11 +125,11 @@ impl Grading {
             return None;
         }
         let Some(part) = self.next else { return self.start().err().map(Err) };
-        let Some(own) = self.exercise.parts[..self.exercise.steps().end].get(part).cloned() else {
+        let Some(lesson_part) = self.exercise.parts[..self.exercise.steps().end].get(part).cloned() else {
             return self.conclude().map(Ok);
         };
         self.next = Some(part + 1);
-        match &own.task {
+        match &lesson_part.task {
             Task::Read => {}
             Task::Predict(predict) => self.predict(part, predict.choices.len()),
             Task::Exercise(exercise) => {
@@ -138,7 +138,7 @@ impl Grading {
                 }
             }
         }
-        if let Some(why) = own.why_question() {
+        if let Some(why) = lesson_part.why_question() {
             let answers = self.log.answers.iter().filter(|it| it.part == part);
             self.details.add_choices(
                 answers,
@@ -175,10 +175,10 @@ impl Grading {
         self.session.replay_to_part(&self.exercise, part);
         self.session.run_prediction();
         let outcome = match self.session.lessons.active.as_ref().map(|at| at.phase) {
-            Some(PartPhase::Watching(seeing)) => seeing.outcome,
+            Some(PartPhase::Watching(watching)) => watching.outcome,
             _ => None,
         };
-        let predicted = self.grade.hand_in.guesses.iter().find(|(own, _)| *own == part);
+        let predicted = self.grade.hand_in.guesses.iter().find(|(guessed_part, _)| *guessed_part == part);
         let predicted = predicted.map(|(_, choice)| *choice);
         self.grade.predictions.push(PredictionResult { part, predicted, outcome });
         let first = predicted.map(|it| RecordedAnswer::new(part, AnswerValue::Prediction(it)));
@@ -206,11 +206,11 @@ impl Grading {
             return Some(current);
         }
         let Some(archived) = archived else { return Some(grade) };
-        let hand = HandIn { exercise: archived.digest.clone(), ..grade.hand_in.clone() };
+        let work_hand_in = HandIn { exercise: archived.digest.clone(), ..grade.hand_in.clone() };
         let current_grade = Some((grade, self.take_details()));
         *self = Grading {
             current_grade,
-            ..Grading::of(&archived, ExerciseAttempt::new(hand, AnswerLog::default()))
+            ..Grading::of(&archived, ExerciseAttempt::new(work_hand_in, AnswerLog::default()))
         };
         None
     }
@@ -218,10 +218,10 @@ impl Grading {
     /// The earlier version that the work began in. Work that was carried over has this version's digest, but still the
     /// earlier seed.
     fn earlier_version(&self) -> Option<&str> {
-        let hand = &self.grade.hand_in;
+        let work_hand_in = &self.grade.hand_in;
         self.exercise
             .replaces()
-            .find(|old| *old == hand.exercise || seed_of(&hand.name, old) == hand.seed)
+            .find(|old| *old == work_hand_in.exercise || seed_of(&work_hand_in.name, old) == work_hand_in.seed)
     }
 
     /// The lesson as far as it has been replayed.
@@ -276,57 +276,57 @@ impl Grading {
     }
 
     /// Continues the part's failure test. Once its verdict is known, it adds the part's conditions and score.
-    fn finish_part(&mut self, mut own: FinishedReplay, events: u64) {
+    fn finish_part(&mut self, mut finished: FinishedReplay, events: u64) {
         if let Some(test) =
-            own.test.as_mut().filter(|it| !it.is_done() && it.first_failure().is_none())
+            finished.test.as_mut().filter(|it| !it.is_done() && it.first_failure().is_none())
         {
             test.advance(u32::try_from(events).unwrap_or(u32::MAX));
-            self.replayed = Some(own);
+            self.replayed = Some(finished);
             return;
         }
-        let FinishedReplay { mut result, begin, test } = own;
+        let FinishedReplay { mut result, begin, test } = finished;
         let Some(run) = &self.session.run else { return };
         let (part, survives) =
             (&self.exercise.parts[result.part], test.is_some_and(|it| it.passed()));
-        with_check_context(run, begin, |seen| {
-            result.goals.extend(part.conditions().map(|it| it.holds(seen, survives)));
+        with_check_context(run, begin, |check_context| {
+            result.goals.extend(part.conditions().map(|it| it.holds(check_context, survives)));
             let score = part.score.as_ref().filter(|_| result.is_solved());
-            self.details.scores.extend(score.and_then(|it| Some((result.part, it.of(seen)?))));
+            self.details.scores.extend(score.and_then(|it| Some((result.part, it.of(check_context)?))));
         });
         self.details.add_points(&self.exercise, &result, (run, begin), survives);
         self.grade.tasks.push(result);
     }
 
     /// Replays about `events` events of the student's actions in a part.
-    fn play(&mut self, mut own: ActiveReplay, mut events: u64) -> Result<(), PartError> {
+    fn play(&mut self, mut replay: ActiveReplay, mut events: u64) -> Result<(), PartError> {
         let Some(Task::Exercise(exercise)) =
-            self.exercise.parts.get(own.work.part).map(|part| &part.task)
+            self.exercise.parts.get(replay.work.part).map(|part| &part.task)
         else {
             return Err(PartError::NotReplayable);
         };
-        let former =
+        let former_goal_check =
             self.exercise.former_goal.as_ref().filter(|_| self.earlier_version().is_some());
         let Some(run) = &mut self.session.run else { return Err(PartError::NotReplayable) };
         // A caller's piece may be larger than the whole budget.
         events = events.min(MAX_PART_EVENTS);
         while events != 0 {
-            let next = own.work.actions.get(own.played);
-            let at = own.begin.at.plus_micros(next.map_or(own.work.at, |(at, _)| *at));
+            let next = replay.work.actions.get(replay.played);
+            let at = replay.begin.at.plus_micros(next.map_or(replay.work.at, |(at, _)| *at));
             let has_arrived = run.advance_towards(at, &mut events);
-            if own.last_event < run.world().events_handled() {
+            if replay.last_event < run.world().events_handled() {
                 return Err(PartError::TooManyEvents);
             }
             if !has_arrived {
                 break;
             }
             run.refresh_derived_state();
-            if own.mistake.is_none() {
-                own.mistake = first_broken_rule(run, own.begin, exercise, own.last_action.as_ref());
+            if replay.mistake.is_none() {
+                replay.mistake = first_broken_rule(run, replay.begin, exercise, replay.last_action.as_ref());
             }
             let Some((time, action)) = next else {
                 let setting = setting(&self.exercise, &self.grade.hand_in.name);
-                let (part, begin) = (&self.exercise.parts[own.work.part], own.begin);
-                let (result, mistake) = evaluate_part(run, own, exercise, former, setting);
+                let (part, begin) = (&self.exercise.parts[replay.work.part], replay.begin);
+                let (result, mistake) = evaluate_part(run, replay, exercise, former_goal_check, setting);
                 self.details.mistakes.extend(mistake.map(|at| (result.part, at)));
                 // This also bounds the size of the cluster that is copied.
                 let is_allowed = part.design.iter().all(|it| it.check_world(run.world()).is_ok());
@@ -336,13 +336,13 @@ impl Grading {
                 self.finish_part(FinishedReplay { result, begin, test }, events);
                 return Ok(());
             };
-            let did = describe_action(run, action);
+            let action_text = describe_action(run, action);
             run.replay_action(action).map_err(|_| PartError::NotReplayable)?;
-            own.last_action = did.map(|did| (did, *time)).or(own.last_action);
-            own.played += 1;
+            replay.last_action = action_text.map(|action_text| (action_text, *time)).or(replay.last_action);
+            replay.played += 1;
             events = events.saturating_sub(10);
         }
-        self.playing = Some(own);
+        self.playing = Some(replay);
         Ok(())
     }
 }
@@ -399,8 +399,8 @@ fn setting(exercise: &Lesson, student: &str) -> Box<RecordingContext> {
     setting
 }
 
-fn evaluate_checks(seen: &CheckContext<'_>, list: &[(String, Expression)]) -> Vec<bool> {
-    list.iter().map(|(_, ask)| ask.holds(seen)).collect()
+fn evaluate_checks(check_context: &CheckContext<'_>, list: &[(String, Expression)]) -> Vec<bool> {
+    list.iter().map(|(_, expression)| expression.holds(check_context)).collect()
 }
 
 /// The first broken rule, attributed to the command that got a forbidden error or else to the last action.
@@ -410,7 +410,7 @@ fn first_broken_rule(
     exercise: &Exercise,
     last: Option<&(String, u64)>,
 ) -> Option<(TaskMistake, u64)> {
-    let rules = with_check_context(run, begin, |seen| evaluate_checks(seen, &exercise.rules));
+    let rules = with_check_context(run, begin, |check_context| evaluate_checks(check_context, &exercise.rules));
     let broken = rules.iter().position(|holds| !holds)?;
     let log = run.log();
     let failed =
@@ -419,42 +419,42 @@ fn first_broken_rule(
             _ => None,
         });
     let failed = failed.map(|(command, at)| (command, at.micros_since(begin.at)));
-    failed.as_ref().or(last).map(|(did, at)| (TaskMistake::BrokenRule(did.clone(), broken), *at))
+    failed.as_ref().or(last).map(|(action_text, at)| (TaskMistake::BrokenRule(action_text.clone(), broken), *at))
 }
 
 /// The part's result, and the time of its mistake.
 fn evaluate_part(
     run: &mut Run,
-    own: ActiveReplay,
+    replay: ActiveReplay,
     exercise: &Exercise,
     former: Option<&Expression>,
     setting: Box<RecordingContext>,
 ) -> (TaskResult, Option<u64>) {
     run.finish_replay();
-    let begin = own.begin;
-    let (mut goals, rules) = with_check_context(run, begin, |seen| {
-        (evaluate_checks(seen, &exercise.goals), evaluate_checks(seen, &exercise.rules))
+    let begin = replay.begin;
+    let (mut goals, rules) = with_check_context(run, begin, |check_context| {
+        (evaluate_checks(check_context, &exercise.goals), evaluate_checks(check_context, &exercise.rules))
     });
-    if former.is_some_and(|goal| with_check_context(run, begin, |seen| goal.holds(seen))) {
+    if former.is_some_and(|goal| with_check_context(run, begin, |check_context| goal.holds(check_context))) {
         goals.fill(true);
     }
-    goals.extend(own.answers);
+    goals.extend(replay.answers);
     let log = run.log();
     let refused = first_refusal(run, &log[begin.log_len.min(log.len())..]);
-    let refused = refused.map(|(did, description, at)| {
-        (TaskMistake::Refused(did, description), at.micros_since(begin.at))
+    let refused = refused.map(|(action_text, description, at)| {
+        (TaskMistake::Refused(action_text, description), at.micros_since(begin.at))
     });
     // If one action is both, the broken rule explains the grade.
-    let (wrong, mistake) = own.mistake.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
-    let actions = describe_actions(run, &own.work.actions);
+    let (task_mistake, mistake) = replay.mistake.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
+    let actions = describe_actions(run, &replay.work.actions);
     let result = TaskResult {
-        part: own.work.part,
+        part: replay.work.part,
         goals,
         rules,
         actions,
-        mistake: wrong,
-        duration_us: own.work.at,
-        matches_recording: own.work.fingerprint.map(|seen| seen == fingerprint(run.world(), &[])),
+        mistake: task_mistake,
+        duration_us: replay.work.at,
+        matches_recording: replay.work.fingerprint.map(|check_context| check_context == fingerprint(run.world(), &[])),
         link: link(run, begin.at, setting),
         error: None,
     };

@@ -18,16 +18,16 @@ pub struct GradingJob {
 
 /// Serializes the hand-in as a JSON string. It omits empty fields, which the binary format between workers cannot do.
 fn to_json<S: Serializer>(
-    hand: &Result<ExerciseAttempt, HandInError>,
-    to: S,
+    hand_in: &Result<ExerciseAttempt, HandInError>,
+    serializer: S,
 ) -> Result<S::Ok, S::Error> {
-    serde_json::to_string(hand).map_err(serde::ser::Error::custom)?.serialize(to)
+    serde_json::to_string(hand_in).map_err(serde::ser::Error::custom)?.serialize(serializer)
 }
 
 fn from_json<'de, D: Deserializer<'de>>(
-    from: D,
+    deserializer: D,
 ) -> Result<Result<ExerciseAttempt, HandInError>, D::Error> {
-    serde_json::from_slice(String::deserialize(from)?.as_bytes()).map_err(serde::de::Error::custom)
+    serde_json::from_slice(String::deserialize(deserializer)?.as_bytes()).map_err(serde::de::Error::custom)
 }
 
 /// The result of a grading job.

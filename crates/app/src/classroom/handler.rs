@@ -32,10 +32,10 @@ impl ClassroomHandler<'_> {
         Records { storage: self.storage, effects: self.cx.effects, date: self.lab_store.date() }
     }
 
-    pub(crate) fn on_classroom(&mut self, step: ClassroomMessage) {
-        let is_typed = matches!(step, ClassroomMessage::Gradebook(GradebookMessage::Roster(_)));
+    pub(crate) fn on_classroom(&mut self, message: ClassroomMessage) {
+        let is_typed = matches!(message, ClassroomMessage::Gradebook(GradebookMessage::Roster(_)));
         self.classroom.change.typed_in = self.cx.page.dialog.filter(|_| is_typed);
-        match step {
+        match message {
             ClassroomMessage::ImportText(text) => self.receive(&[Upload::of_text("", text)]),
             ClassroomMessage::Files(uploads) => self.receive(&uploads),
             ClassroomMessage::Choose(key) => {
@@ -43,8 +43,8 @@ impl ClassroomHandler<'_> {
                 self.choose_exercise(key);
             }
             ClassroomMessage::Sort(column) => {
-                let (by, turned) = self.classroom.sort_order;
-                self.classroom.sort_order = (column, by == column && !turned);
+                let (sort_column, is_reversed) = self.classroom.sort_order;
+                self.classroom.sort_order = (column, sort_column == column && !is_reversed);
             }
             ClassroomMessage::Save(text) => self.download_grades("slotlab-class", text),
             // The session handles this, because it opens another lab.
@@ -83,15 +83,15 @@ impl ClassroomHandler<'_> {
         if crate::formats::course::parser::are_classes(uploads) {
             return self.import_classes(uploads);
         }
-        let known = self.classroom.grader.book.assignments.len();
+        let old_count = self.classroom.grader.book.assignments.len();
         self.collect(uploads);
         let Classroom { state, grader, found_none, .. } = &mut self.classroom;
         let are_handouts = !*found_none
             && grader.report.items.iter().all(|it| matches!(it.1, InputOutcome::Handout));
-        state.assignment = (known..grader.book.assignments.len()).next_back().or(state.assignment);
-        let hands_out = are_handouts && state.tab != Some(TeacherTab::Grade);
-        state.tab = Some(if hands_out { TeacherTab::HandOut } else { TeacherTab::Grade });
-        if hands_out && known == grader.book.assignments.len() {
+        state.assignment = (old_count..grader.book.assignments.len()).next_back().or(state.assignment);
+        let opens_hand_out = are_handouts && state.tab != Some(TeacherTab::Grade);
+        state.tab = Some(if opens_hand_out { TeacherTab::HandOut } else { TeacherTab::Grade });
+        if opens_hand_out && old_count == grader.book.assignments.len() {
             self.show_assignment_of_chosen();
         }
     }
@@ -124,9 +124,9 @@ impl ClassroomHandler<'_> {
 
     #[inline(never)]
     fn update_catalog(&mut self) {
-        let given = self.lessons.named(CUSTOM_ID);
+        let custom = self.lessons.named(CUSTOM_ID);
         let lang = self.lessons.loaded_library.as_ref().map(|(lang, _)| *lang);
-        let source = Some((lang, given.map(|exercise| exercise.digest.clone())));
+        let source = Some((lang, custom.map(|exercise| exercise.digest.clone())));
         if self.classroom.catalog_source != source {
             self.classroom.grader.catalog = self.catalog(&self.classroom.teacher_storage.exercises);
             self.classroom.catalog_source = source;
@@ -139,15 +139,15 @@ impl ClassroomHandler<'_> {
         // Trying a corrected exercise as a student regrades nothing.
         let is_separate =
             |it: &&Lesson| it.replaces().all(|old| saved.iter().all(|own| own.digest != old));
-        let given = self.lessons.named(CUSTOM_ID).filter(is_separate);
+        let custom = self.lessons.named(CUSTOM_ID).filter(is_separate);
         let lang = self.lessons.loaded_library.as_ref().map(|(lang, _)| *lang);
-        let practice = lang.map(crate::formats::drill::templates).unwrap_or_default();
+        let drills = lang.map(crate::formats::drill::templates).unwrap_or_default();
         let own = saved.iter().filter_map(|it| parse_exercise(&it.text).ok());
         Catalog::new(
-            given
+            custom
                 .into_iter()
                 .chain(self.lessons.built_in())
-                .chain(practice)
+                .chain(drills)
                 .cloned()
                 .chain(own)
                 .collect(),

@@ -103,27 +103,27 @@ pub(crate) struct ClassroomState {
     pub(crate) editor: Option<(String, String)>,
     /// The gradebook that was deleted last.
     pub(crate) deleted: Option<Gradebook>,
-    /// The submission records of the hand-ins that were removed last, for restoring them.
+    /// The receipts (submission records) of the hand-ins that were removed last, for restoring them.
     removed_receipts: Vec<gradebook::Receipt>,
 }
 
 impl Classroom {
     /// Restores the state from before a reload.
-    pub(crate) fn of(kept: &BrowserState) -> Classroom {
+    pub(crate) fn of(browser: &BrowserState) -> Classroom {
         Classroom {
-            teacher_storage: TeacherStorage::of(kept),
-            state: read_tab_value(kept, STATE_KEY),
-            change: read_tab_value(kept, change_review::CHANGE_KEY),
-            feedback: read_tab_value(kept, feedback::FEEDBACK_KEY),
+            teacher_storage: TeacherStorage::of(browser),
+            state: read_tab_value(browser, STATE_KEY),
+            change: read_tab_value(browser, change_review::CHANGE_KEY),
+            feedback: read_tab_value(browser, feedback::FEEDBACK_KEY),
             ..Classroom::default()
         }
     }
     /// The selected exercise, if it is one of the teacher's own that this browser has saved.
     pub(crate) fn chosen_own(&self) -> Option<&Lesson> {
-        let is_kept = |own: &&Lesson| {
-            self.teacher_storage.exercises.iter().any(|kept| kept.digest == own.digest)
+        let is_saved = |exercise: &&Lesson| {
+            self.teacher_storage.exercises.iter().any(|saved| saved.digest == exercise.digest)
         };
-        self.chosen.as_ref().filter(is_kept)
+        self.chosen.as_ref().filter(is_saved)
     }
     /// Whether hand-ins are being replayed, or their results are not yet shown and saved.
     pub fn is_busy(&self) -> bool {
@@ -148,7 +148,7 @@ impl Classroom {
     pub fn take_grading_job(&mut self) -> Option<GradingJob> {
         self.grader.job_for_worker()
     }
-    /// Accepts the result of a job from `take_grading_job`. It appears in `marks` once all earlier hand-ins are
+    /// Accepts the result of a job from `take_grading_job`. It appears in `results` once all earlier hand-ins are
     /// graded.
     pub fn finish_grading_job(&mut self, graded: GradingResult) {
         self.grader.finish_job(graded);
@@ -165,9 +165,9 @@ impl Classroom {
         let is_new = |it: &&Lesson| self.chosen.as_ref().is_none_or(|old| old.digest != it.digest);
         if let (None, Some(latest)) = (chosen, shown.filter(is_new)) {
             // Select its assignment. The exercise's own link would give a late student other values, and the solution.
-            let has_it = |index: &usize| grader.is_in(Some(*index), &latest.digest);
+            let has_exercise = |index: &usize| grader.is_in(Some(*index), &latest.digest);
             state.assignment =
-                state.assignment.or((0..grader.book.assignments.len()).rfind(has_it));
+                state.assignment.or((0..grader.book.assignments.len()).rfind(has_exercise));
         }
         self.chosen = shown.cloned();
         grader.schedule(self.chosen.as_ref().map(|exercise| exercise.digest.as_str()));

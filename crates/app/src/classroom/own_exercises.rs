@@ -150,6 +150,6 @@ fn copied_file(file: &str, title: &str, id: u32) -> Option<String> {
     let (head, body) = file.strip_prefix("---\n")?.split_once("\n---\n")?;
     let is_kept =
         |line: &&str| line.split_once(':').is_none_or(|it| !OMITTED.contains(&it.0.trim()));
-    let kept: String = head.lines().filter(is_kept).flat_map(|line| [line, "\n"]).collect();
-    Some(format!("---\ntitle: {title}\nid: {id:08x}\n{kept}---\n{body}"))
+    let front_matter: String = head.lines().filter(is_kept).flat_map(|line| [line, "\n"]).collect();
+    Some(format!("---\ntitle: {title}\nid: {id:08x}\n{front_matter}---\n{body}"))
 }

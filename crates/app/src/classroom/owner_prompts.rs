@@ -15,10 +15,10 @@ pub(crate) fn unmatched_export_error(
         table.position(grader.column(digest)).is_some_and(|column| columns.contains(&column))
     };
     let owners = grader.owners();
-    let open = owners.questions.iter().filter(|it| it.counts_for.is_none());
-    let open: Vec<_> = open.filter(|it| it.exercises.iter().any(is_exported)).collect();
-    let list = names(open.iter().map(|it| it.label.as_str()), open.len());
-    (!open.is_empty()).then(|| text(lang, "submitters-obstacle", &[("list", list.into())]))
+    let unanswered = owners.questions.iter().filter(|it| it.counts_for.is_none());
+    let unanswered: Vec<_> = unanswered.filter(|it| it.exercises.iter().any(is_exported)).collect();
+    let list = names(unanswered.iter().map(|it| it.label.as_str()), unanswered.len());
+    (!unanswered.is_empty()).then(|| text(lang, "submitters-obstacle", &[("list", list.into())]))
 }
 
 /// A sentence that states the open question or the decision, and for whom the hand-in counts.

@@ -26,15 +26,15 @@ impl ClassroomHandler<'_> {
     /// Removes what the student in this row submitted. Work that a classmate submitted too stays with the classmate.
     pub(super) fn remove_row(&mut self, row: usize) {
         let owners = self.classroom.grader.owners();
-        let Some(own) = owners.receipts.get(row).filter(|it| !it.is_empty()) else { return };
+        let Some(row_receipts) = owners.receipts.get(row).filter(|it| !it.is_empty()) else { return };
         let receipts = &mut self.classroom.grader.book.receipts;
-        let others = owners.receipts.iter().filter(|it| *it != own).flatten();
-        let kept: BTreeSet<u64> = others.flat_map(|it| &receipts[it.0].entries).copied().gather();
-        let removed: Vec<_> = own.iter().rev().map(|it| receipts.remove(it.0)).collect();
+        let others = owners.receipts.iter().filter(|it| *it != row_receipts).flatten();
+        let shared_ids: BTreeSet<u64> = others.flat_map(|it| &receipts[it.0].entries).copied().gather();
+        let removed: Vec<_> = row_receipts.iter().rev().map(|it| receipts.remove(it.0)).collect();
         let ids: BTreeSet<u64> = removed.iter().flat_map(|it| &it.entries).copied().gather();
         let entries = self.classroom.grader.book.entries.iter().filter(|it| ids.contains(&it.id));
         let hand_ins = entries.map(|it| (it.name.clone(), it.text.clone())).collect();
-        self.remove_entries(&|_, entry| ids.contains(&entry.id) && !kept.contains(&entry.id));
+        self.remove_entries(&|_, entry| ids.contains(&entry.id) && !shared_ids.contains(&entry.id));
         self.classroom.state.removed_receipts.extend(removed);
         self.classroom.teacher_storage.last_removed =
             Some(RemovedWork { title: owners.label(row), text: None, hand_ins });
@@ -83,11 +83,11 @@ impl ClassroomHandler<'_> {
         else {
             return;
         };
-        if let Some(own) = text.and_then(|text| parse_exercise(&text).ok()) {
-            if self.classroom.grader.catalog.find(&own.digest).is_none() {
-                self.save_exercise(&own, None);
+        if let Some(exercise) = text.and_then(|text| parse_exercise(&text).ok()) {
+            if self.classroom.grader.catalog.find(&exercise.digest).is_none() {
+                self.save_exercise(&exercise, None);
             }
-            self.classroom.state.chosen = own.digest;
+            self.classroom.state.chosen = exercise.digest;
         }
         let attempts = hand_ins.iter().filter_map(|(_, text)| ExerciseAttempt::read(text).ok());
         let mut book = std::mem::take(&mut self.classroom.grader.book);

@@ -37,22 +37,22 @@ impl ClassResults {
     }
     /// The indexes of all hand-ins, earlier or later, with the same run as hand-in `nth`.
     pub fn same_run_indexes(&self, nth: usize) -> Vec<usize> {
-        let later = self.0.iter().enumerate().filter(|(_, own)| own.same_run_as.contains(&nth));
+        let later = self.0.iter().enumerate().filter(|(_, graded)| graded.same_run_as.contains(&nth));
         self.0[nth].same_run_as.iter().copied().chain(later.map(|(other, _)| other)).collect()
     }
     /// The number of hand-ins that solve the exercise.
     pub fn solved(&self) -> usize {
-        self.0.iter().filter(|own| own.result.as_ref().is_ok_and(Grade::is_solved)).count()
+        self.0.iter().filter(|graded| graded.result.as_ref().is_ok_and(Grade::is_solved)).count()
     }
 }
 
 /// Whether two students handed in the same run: both use the seed that belongs to one of them, or every action is at
 /// the same microsecond.
 fn is_same(mine: &Grade, theirs: &Grade) -> bool {
-    let borrowed = (mine.has_borrowed_seed || theirs.has_borrowed_seed)
+    let shares_seed = (mine.has_borrowed_seed || theirs.has_borrowed_seed)
         && mine.hand_in.seed == theirs.hand_in.seed;
     mine.hand_in.name != theirs.hand_in.name
-        && (borrowed || has_same_actions(&mine.hand_in, &theirs.hand_in))
+        && (shares_seed || has_same_actions(&mine.hand_in, &theirs.hand_in))
 }
 
 /// Whether both hand-ins have identical actions and times. Actions taken while paused have the same time for everyone,
@@ -65,18 +65,18 @@ fn has_same_actions(mine: &HandIn, theirs: &HandIn) -> bool {
 }
 
 /// Whether any action was taken after simulated time had begun to advance.
-fn is_timed(hand: &HandIn) -> bool {
+fn is_timed(hand_in: &HandIn) -> bool {
     /// The time, in microseconds from its start, up to which a part counts as still paused.
     const STILL: u64 = 1_000;
-    hand.parts.iter().flat_map(|work| &work.actions).any(|(at, _)| STILL < *at)
+    hand_in.parts.iter().flat_map(|work| &work.actions).any(|(at, _)| STILL < *at)
 }
 
 /// A checksum that is equal for hand-ins for which [`has_same_actions`] holds. `None` if all actions were taken while
 /// paused.
-pub(crate) fn timed_run(hand: &HandIn) -> Option<u64> {
+pub(crate) fn timed_run(hand_in: &HandIn) -> Option<u64> {
     // Saved gradebooks hold this checksum, so the shape of its input must not change.
-    let works: Vec<_> = hand.parts.iter().map(|it| (it.part, &it.actions, 0)).collect();
-    is_timed(hand).then(|| serde_json::to_string(&works).ok().map(|json| checksum(&json)))?
+    let works: Vec<_> = hand_in.parts.iter().map(|it| (it.part, &it.actions, 0)).collect();
+    is_timed(hand_in).then(|| serde_json::to_string(&works).ok().map(|json| checksum(&json)))?
 }
 
 /// An index of a [`ClassResults`], so that a new hand-in is compared only with those that can be the same run.
@@ -91,15 +91,15 @@ impl SameRuns {
     /// [`ClassResults::add`] in constant time, apart from the copies that it finds.
     pub(crate) fn add(
         &mut self,
-        marks: &mut ClassResults,
+        results: &mut ClassResults,
         source: String,
         result: Result<Grade, HandInError>,
     ) {
         let same_run_as =
-            result.as_ref().map(|grade| self.insert(marks, grade)).unwrap_or_default();
-        marks.0.push(GradedHandIn { source, result, same_run_as });
+            result.as_ref().map(|grade| self.insert(results, grade)).unwrap_or_default();
+        results.0.push(GradedHandIn { source, result, same_run_as });
     }
-    fn insert(&mut self, marks: &ClassResults, grade: &Grade) -> Vec<usize> {
+    fn insert(&mut self, results: &ClassResults, grade: &Grade) -> Vec<usize> {
         let (run, seed) = (timed_run(&grade.hand_in), grade.hand_in.seed);
         let lists = [
             run.and_then(|run| self.by_run.get(&run)),
@@ -108,12 +108,12 @@ impl SameRuns {
         ];
         let candidates: BTreeSet<usize> = lists.into_iter().flatten().flatten().copied().gather();
         if let Some(run) = run {
-            self.by_run.entry(run).or_default().push(marks.0.len());
+            self.by_run.entry(run).or_default().push(results.0.len());
         }
-        self.by_seed.entry((seed, grade.has_borrowed_seed)).or_default().push(marks.0.len());
-        let is_like =
-            |nth: &usize| marks.0[*nth].result.as_ref().is_ok_and(|it| is_same(grade, it));
-        candidates.into_iter().filter(is_like).collect()
+        self.by_seed.entry((seed, grade.has_borrowed_seed)).or_default().push(results.0.len());
+        let is_same_run =
+            |nth: &usize| results.0[*nth].result.as_ref().is_ok_and(|it| is_same(grade, it));
+        candidates.into_iter().filter(is_same_run).collect()
     }
 }
 

@@ -58,10 +58,10 @@ impl<'a> UploadPlan<'a> {
         if *source != ScoreSource::Average {
             return vec![title];
         }
-        let same = self.sources[1..].iter().filter(|it| it.columns == *columns);
-        let mut named = self.grader.book.receipts.iter().map(|it| it.assignment.as_str());
-        let common = named.next().filter(|first| named.all(|it| it == *first));
-        [AVERAGE_TITLE].into_iter().chain(same.map(|it| it.title.as_str())).chain(common).collect()
+        let equivalent = self.sources[1..].iter().filter(|it| it.columns == *columns);
+        let mut receipt_titles = self.grader.book.receipts.iter().map(|it| it.assignment.as_str());
+        let common = receipt_titles.next().filter(|first| receipt_titles.all(|it| it == *first));
+        [AVERAGE_TITLE].into_iter().chain(equivalent.map(|it| it.title.as_str())).chain(common).collect()
     }
 
     /// The column for the scores; None for a new one.
@@ -119,8 +119,8 @@ impl<'a> UploadPlan<'a> {
     /// Detects a gradebook with the link of another assignment for the same exercises, in which everyone would get 0.
     fn wrong_assignment(&self, lang: Lang) -> Option<String> {
         let mut scores = self.table.students.iter().filter_map(|it| it.mean(&self.source.columns));
-        let all = 0..self.grader.book.assignments.len();
-        let mut exported = all.filter(|it| self.table.assignment.is_none_or(|one| one == *it));
+        let indexes = 0..self.grader.book.assignments.len();
+        let mut exported = indexes.filter(|it| self.table.assignment.is_none_or(|shown| shown == *it));
         (scores.all(|it| it == 0) && exported.any(|it| self.grader.is_wrong_assignment(it)))
             .then(|| word(lang, "points-wrong-assignment"))
     }
@@ -232,6 +232,7 @@ pub fn missing_exercises(lang: Lang, grader: &Grader) -> Option<String> {
     missing(lang, grader, &table, &(0..table.columns.len()).collect::<Vec<_>>())
 }
 
+/// The message if a score in these columns is unknown because an assignment or an exercise is missing.
 fn missing(
     lang: Lang,
     grader: &Grader,

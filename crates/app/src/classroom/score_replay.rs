@@ -19,9 +19,9 @@ pub(crate) struct ReplayedSolution {
 }
 
 impl ScoreReplay {
-    pub(crate) fn new(lesson: &Lesson, hand: HandIn) -> ScoreReplay {
-        let hand = HandIn { seed: lesson.seed.unwrap_or(hand.seed), ..hand };
-        ScoreReplay(Box::new(Grading::of(lesson, ExerciseAttempt::new(hand, AnswerLog::default()))))
+    pub(crate) fn new(lesson: &Lesson, hand_in: HandIn) -> ScoreReplay {
+        let hand_in = HandIn { seed: lesson.seed.unwrap_or(hand_in.seed), ..hand_in };
+        ScoreReplay(Box::new(Grading::of(lesson, ExerciseAttempt::new(hand_in, AnswerLog::default()))))
     }
 
     /// Replays about `events` events. Returns the result of the first task once grading is complete.
@@ -38,12 +38,12 @@ impl ScoreReplay {
 /// An attempt with the results that a replay of its work gives.
 pub(crate) fn regraded(
     exercise: &Lesson,
-    given: StudentAttempt,
+    saved: StudentAttempt,
 ) -> Result<StudentAttempt, HandInError> {
     /// Nothing waits for a frame here, so this only bounds the overshoot of the event limit.
     const EVENTS: u64 = 5_000;
-    let (grade, details) = Grading::of(exercise, given.attempt()).finish(EVENTS)?;
-    let points = if given.log.has_points { details.points } else { Default::default() };
+    let (grade, details) = Grading::of(exercise, saved.attempt()).finish(EVENTS)?;
+    let points = if saved.log.has_points { details.points } else { Default::default() };
     let scores = details.scores.into_iter().gather();
-    Ok(StudentAttempt { solved: grade.solved(), scores, points, ..given })
+    Ok(StudentAttempt { solved: grade.solved(), scores, points, ..saved })
 }

@@ -56,9 +56,9 @@ impl<T: SavedRecord + Clone> Staged<T> {
     /// What [`Storage::load`] would give after the commit.
     pub(super) fn load(&self, storage: &mut Storage) -> Vec<T> {
         let stored = storage.load::<T>().into_iter().zip(storage.copies(T::KIND));
-        let kept = stored
+        let unreplaced = stored
             .filter(|(_, copy)| self.0.iter().all(|it| !it.replaces.contains(&copy.revision)));
-        kept.map(|it| it.0).chain(self.0.iter().filter_map(|it| it.value.clone())).collect()
+        unreplaced.map(|it| it.0).chain(self.0.iter().filter_map(|it| it.value.clone())).collect()
     }
 
     pub(super) fn commit(self, records: &mut Records<'_>) {

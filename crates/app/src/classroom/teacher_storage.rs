@@ -42,8 +42,8 @@ pub struct RemovedWork {
 
 impl RemovedWork {
     pub(crate) fn of(exercise: Option<&Lesson>, hand_ins: Vec<(String, String)>) -> RemovedWork {
-        let title = exercise.map(|own| own.title.clone()).unwrap_or_default();
-        let text = exercise.filter(|own| own.id == CUSTOM_ID).map(|own| own.text.clone());
+        let title = exercise.map(|lesson| lesson.title.clone()).unwrap_or_default();
+        let text = exercise.filter(|lesson| lesson.id == CUSTOM_ID).map(|lesson| lesson.text.clone());
         RemovedWork { title, text, hand_ins }
     }
 }
@@ -68,8 +68,8 @@ pub(crate) struct OwnClass {
 }
 
 impl TeacherStorage {
-    pub(crate) fn of(kept: &BrowserState) -> TeacherStorage {
-        let (hand_ins, last_removed) = read_tab_value(kept, HAND_INS);
+    pub(crate) fn of(browser: &BrowserState) -> TeacherStorage {
+        let (hand_ins, last_removed) = read_tab_value(browser, HAND_INS);
         TeacherStorage { hand_ins, last_removed, ..TeacherStorage::default() }
     }
     pub(crate) fn class(&self, id: &str) -> Option<&OwnClass> {
@@ -132,8 +132,8 @@ impl ClassroomHandler<'_> {
 }
 
 impl ExerciseDraft {
-    pub(crate) fn of(kept: &BrowserState) -> Option<ExerciseDraft> {
-        read_tab_value(kept, DRAFT)
+    pub(crate) fn of(browser: &BrowserState) -> Option<ExerciseDraft> {
+        read_tab_value(browser, DRAFT)
     }
     pub(crate) fn save_effect(&self) -> Effect {
         Effect::SetTabValue { key: DRAFT.into(), value: serde_json::to_string(self).ok() }
@@ -141,6 +141,6 @@ impl ExerciseDraft {
 }
 
 /// Reads the JSON value that this browser tab saved under `key`, or the default.
-pub(crate) fn read_tab_value<T: DeserializeOwned + Default>(kept: &BrowserState, key: &str) -> T {
-    kept.session_storage.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
+pub(crate) fn read_tab_value<T: DeserializeOwned + Default>(browser: &BrowserState, key: &str) -> T {
+    browser.session_storage.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }

@@ -19,8 +19,8 @@ const MAX_LISTED_SLOTS: u16 = 16;
 const MAX_EVENTS: u64 = 200_000;
 
 /// Formats a message as a shell comment, for a step that has no command.
-pub(crate) fn comment(lang: Lang, id: &str, who: &str) -> String {
-    format!("# {}", text(lang, id, &[("who", who.into())]))
+pub(crate) fn comment(lang: Lang, id: &str, name: &str) -> String {
+    format!("# {}", text(lang, id, &[("who", name.into())]))
 }
 
 fn auth_options(world: &World, node: ContainerIx) -> String {
@@ -32,9 +32,9 @@ pub(crate) fn cli(world: &World, node: ContainerIx) -> String {
     cli_line(world, node) + &auth_options(world, node)
 }
 
-/// `redis-cli` for a server at this address that has the password of `model`.
-pub(crate) fn cli_at(world: &World, model: ContainerIx, at: SocketAddrV4) -> String {
-    format!("redis-cli -h {} -p {}{}", at.ip(), at.port(), auth_options(world, model))
+/// `redis-cli` for a server at this address that has the password of `template`.
+pub(crate) fn cli_at(world: &World, template: ContainerIx, at: SocketAddrV4) -> String {
+    format!("redis-cli -h {} -p {}{}", at.ip(), at.port(), auth_options(world, template))
 }
 
 /// `redis-cli --cluster` for the cluster of a node.
@@ -154,8 +154,8 @@ pub(crate) fn wait_until(cx: &mut Context<'_>, holds: impl Fn(&World) -> bool) -
 
 /// Formats `text` as one `redis-cli` argument, quoting it if it is empty or contains spaces or quotes.
 pub(super) fn quote_argument(text: &str) -> String {
-    let plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
-    if !text.is_empty() && (text.bytes().all(plain) || text.chars().all(char::is_alphanumeric)) {
+    let is_plain = |byte: u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+    if !text.is_empty() && (text.bytes().all(is_plain) || text.chars().all(char::is_alphanumeric)) {
         return text.to_owned();
     }
     let escaped = text.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n");

@@ -61,7 +61,7 @@ pub(crate) fn has_slots(world: &World, node: ContainerIx) -> bool {
 /// The running replicas of a master.
 pub(crate) fn replicas(world: &World, master: ContainerIx) -> impl Iterator<Item = ContainerIx> {
     let id = world.node_id(master);
-    let own =
+    let followers =
         world.nodes().filter(move |(_, node)| id.is_some() && node.cluster().my_master() == id);
-    own.map(|(ix, _)| ix)
+    followers.map(|(ix, _)| ix)
 }

@@ -59,8 +59,8 @@ impl ControlsHandler<'_> {
         let Some(run) = &self.cx.run else { return };
         let cut = Action::partition(PlaceSet::of([ix]), PlaceSet::all_but([ix]), true);
         // Only an identical rule counts: one that delays packets or blocks one direction does not isolate the node.
-        let there = run.world().rules().find(|rule| cut == Action::Rule((*rule).clone())).cloned();
-        self.cx.act(there.map_or(cut, Action::RemoveRule));
+        let existing = run.world().rules().find(|rule| cut == Action::Rule((*rule).clone())).cloned();
+        self.cx.act(existing.map_or(cut, Action::RemoveRule));
     }
 
     pub(crate) fn open_menu(&mut self, ix: ContainerIx) {
@@ -78,8 +78,8 @@ impl ControlsHandler<'_> {
     }
 
     /// Updates the slot selection. Returns the message that starts the migration when slots are dropped on a master.
-    pub(crate) fn handle_slots(&mut self, step: SlotsMessage) -> Option<OperationMessage> {
-        match step {
+    pub(crate) fn handle_slots(&mut self, msg: SlotsMessage) -> Option<OperationMessage> {
+        match msg {
             SlotsMessage::Select { at, key, is_dragged } => {
                 self.close_menu();
                 self.end_slot_selection();
@@ -90,9 +90,9 @@ impl ControlsHandler<'_> {
                     ..SlotSelection::select_at(run, at, key)
                 });
             }
-            SlotsMessage::SelectWholeRange(all) => {
+            SlotsMessage::SelectWholeRange(is_whole) => {
                 if let Some(selection) = &mut self.slot_selection {
-                    selection.slots = if all {
+                    selection.slots = if is_whole {
                         selection.owner_range
                     } else {
                         default_selection(selection.owner_range, selection.anchor_slot)
@@ -122,8 +122,8 @@ impl ControlsHandler<'_> {
     }
 
     /// Applies a message to the partition draft or, if there is no draft, to the latest partition.
-    pub(crate) fn partition(&mut self, step: PartitionMessage) {
-        match (step, &mut *self.partition_draft) {
+    pub(crate) fn partition(&mut self, msg: PartitionMessage) {
+        match (msg, &mut *self.partition_draft) {
             (PartitionMessage::Draw, None) => self.start_drawing(PartitionDraft::default()),
             (PartitionMessage::Draw, Some(_)) => self.stop_drawing(),
             (PartitionMessage::DrawWithKeyboard, _) => {

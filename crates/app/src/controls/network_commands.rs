@@ -38,10 +38,10 @@ impl Commands<'_> {
             RuleEffect::Reject => self.firewall("-j REJECT"),
             RuleEffect::Reset => self.firewall("-j REJECT --reject-with tcp-reset"),
             RuleEffect::Pass => self.firewall("-j ACCEPT"),
-            RuleEffect::Lossy(lost) => self.firewall(&format!(
+            RuleEffect::Lossy(per_mille) => self.firewall(&format!(
                 "-m statistic --mode random --probability {}.{:03} -j DROP",
-                lost / 1000,
-                lost % 1000
+                per_mille / 1000,
+                per_mille % 1000
             )),
             RuleEffect::Slow(micros) => self.delay(micros),
         }?;
@@ -52,17 +52,17 @@ impl Commands<'_> {
     fn firewall(&self, target: &str) -> Result<Vec<String>, Reason> {
         let Rule { from, to, both_ways, .. } = self.rule;
         let is_inbound = from.has(Place::Host);
-        let (near, far) = if is_inbound { (to, from) } else { (from, to) };
-        if near.has(Place::Host) {
+        let (filtered_side, other_side) = if is_inbound { (to, from) } else { (from, to) };
+        if filtered_side.has(Place::Host) {
             return Err(NO_EQUIVALENT);
         }
-        let owners = self.owners(near)?;
-        let is_rest = matches!((near, far), (PlaceSet::Only(a), PlaceSet::AllBut(b)) if a == b);
+        let owners = self.owners(filtered_side)?;
+        let is_rest = matches!((filtered_side, other_side), (PlaceSet::Only(a), PlaceSet::AllBut(b)) if a == b);
         let [input, output] = if is_rest && owners.len() == 1 {
             ["INPUT ! -i lo".to_owned(), "OUTPUT ! -o lo".to_owned()]
         } else {
-            self.addresses(near)?;
-            let peers = self.addresses(far)?.join(",");
+            self.addresses(filtered_side)?;
+            let peers = self.addresses(other_side)?.join(",");
             [format!("INPUT -s {peers}"), format!("OUTPUT -d {peers}")]
         };
         let chains = [(input, is_inbound), (output, !is_inbound)];
@@ -135,10 +135,10 @@ impl Commands<'_> {
         if self.servers(group, true).any(is_behind_host) {
             return Err(SHARED_ADDRESS);
         }
-        let own = self.owners(group)?.into_iter().flat_map(|ix| own_addresses(world, ix));
+        let container_ips = self.owners(group)?.into_iter().flat_map(|ix| own_addresses(world, ix));
         let host = world.spec().networks.iter().filter(|_| group.has(Place::Host));
-        let all: Vec<_> = own.chain(host.map(|it| it.gateway)).map(|it| it.to_string()).collect();
-        if all.is_empty() { Err(NO_EQUIVALENT) } else { Ok(all) }
+        let ips: Vec<_> = container_ips.chain(host.map(|it| it.gateway)).map(|it| it.to_string()).collect();
+        if ips.is_empty() { Err(NO_EQUIVALENT) } else { Ok(ips) }
     }
 
     fn ports(&self) -> String {
@@ -159,11 +159,11 @@ fn own_addresses(world: &World, container: ContainerIx) -> impl Iterator<Item = 
 }
 
 fn distinct<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut kept = Vec::new();
+    let mut unique = Vec::new();
     for item in items {
-        if !kept.contains(&item) {
-            kept.push(item);
+        if !unique.contains(&item) {
+            unique.push(item);
         }
     }
-    kept
+    unique
 }

@@ -1,7 +1,7 @@
 //! Opening slots, moving their keys one at a time, and closing them.
 //!
 //! Each step reads what is left to do from the nodes, so it also works after a reload, an Undo or typed commands.
-//! A step returns None if a command did not take effect. No slot is assigned while its source still has keys in it.
+//! A step returns false if a command did not take effect. No slot is assigned while its source still has keys in it.
 
 use super::cluster_commands::{self, in_shell, is_running, wait_until};
 use crate::context::Context;
@@ -126,14 +126,15 @@ fn owns(node: &Node, slot: Slot) -> bool {
     node.cluster().me().slots().contains(slot)
 }
 
+/// The slots for which the predicate holds on this node. `None` if the node is not running.
 fn select(
     cx: &Context<'_>,
     node: ContainerIx,
     slots: &SlotSet,
-    holds: fn(&Node, Slot) -> bool,
+    predicate: fn(&Node, Slot) -> bool,
 ) -> Option<SlotSet> {
     let node = cx.run.as_ref()?.world().node(node)?;
-    Some(slots.iter().filter(|slot| holds(node, *slot)).collect())
+    Some(slots.iter().filter(|slot| predicate(node, *slot)).collect())
 }
 
 fn set_slots(cx: &mut Context<'_>, node: ContainerIx, slots: &SlotSet, state: &str) -> bool {

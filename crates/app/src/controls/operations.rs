@@ -42,11 +42,11 @@ impl ControlsHandler<'_> {
     /// Deletes the server's files. A running server is killed first, and restarted empty afterwards.
     pub(crate) fn lose_disk(&mut self, ix: ContainerIx) {
         let Some(run) = &self.cx.run else { return };
-        let runs = run.world().is_up(ix);
-        if runs && self.cx.act(Action::KillProcess(ix)).is_none() {
+        let is_running = run.world().is_up(ix);
+        if is_running && self.cx.act(Action::KillProcess(ix)).is_none() {
             return;
         }
-        if self.cx.act(Action::LoseDisk(ix)).is_some() && runs {
+        if self.cx.act(Action::LoseDisk(ix)).is_some() && is_running {
             self.cx.act(Action::Start(ix));
         }
     }
@@ -70,24 +70,24 @@ impl ControlsHandler<'_> {
         active::apply(&mut self.cx, actions);
     }
 
-    /// Starts or stops the client application. It starts on the same side of a partition as the prompt, `front`.
-    pub(crate) fn run_application(&mut self, on: bool, front: Option<Foreground>) {
+    /// Starts or stops the client application. It starts on the same side of a partition as the prompt, `foreground`.
+    pub(crate) fn run_application(&mut self, is_on: bool, foreground: Option<Foreground>) {
         let running = self.cx.run.as_ref().map(applications).unwrap_or_default();
-        if on != running.is_empty() {
+        if is_on != running.is_empty() {
             return;
         }
         for client in running {
             self.cx.act(Action::CloseClient(client));
         }
-        let Some(run) = self.cx.run.as_ref().filter(|_| on) else { return };
+        let Some(run) = self.cx.run.as_ref().filter(|_| is_on) else { return };
         let entry_node =
             run.world().nodes().next().map(|(ix, _)| ix).or(run.shown_servers().first().copied());
         let cut = client_side::partition(run)
-            .filter(|cut| client_side::is_behind_partition(run, cut, front));
-        let behind = cut.and_then(|cut| client_side::entry_node(run, &cut, true));
-        let Some(entry_node) = behind.or(entry_node) else { return };
+            .filter(|cut| client_side::is_behind_partition(run, cut, foreground));
+        let cut_off_node = cut.and_then(|cut| client_side::entry_node(run, &cut, true));
+        let Some(entry_node) = cut_off_node.or(entry_node) else { return };
         let start = setup::restarted_at(run, entry_node)
-            .start(behind.map_or(Place::Host, Place::Container));
+            .start(cut_off_node.map_or(Place::Host, Place::Container));
         self.cx.act(start);
     }
 
@@ -136,13 +136,13 @@ impl ControlsHandler<'_> {
     /// Opens the inspector's Keys tab, and selects the master that holds `key` unless the selected node has it.
     fn inspect_key(&mut self, key: &str) {
         let Some(run) = &self.cx.run else { return };
-        let has = |(ix, node): (ContainerIx, &Node)| {
-            let there = node.keyspace().get(key.as_bytes()).is_some();
-            (there && node.cluster().me().is_master()).then_some(ix)
+        let master_with_key = |(ix, node): (ContainerIx, &Node)| {
+            let has_key = node.keyspace().get(key.as_bytes()).is_some();
+            (has_key && node.cluster().me().is_master()).then_some(ix)
         };
-        let holder = run.world().nodes().find_map(has);
-        let looks_at_it = self.selected.and_then(|ix| run.world().node(ix));
-        if looks_at_it.is_none_or(|node| node.keyspace().get(key.as_bytes()).is_none()) {
+        let holder = run.world().nodes().find_map(master_with_key);
+        let selected_node = self.selected.and_then(|ix| run.world().node(ix));
+        if selected_node.is_none_or(|node| node.keyspace().get(key.as_bytes()).is_none()) {
             *self.selected = holder.or(*self.selected);
         }
         self.cx.page.inspector = InspectorTab::Keys;

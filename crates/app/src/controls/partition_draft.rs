@@ -51,14 +51,14 @@ impl PartitionDraft {
     }
 }
 
-/// Returns all servers of the shard in which the stage draws the server `of`.
-pub(super) fn shard(run: &Run, of: ContainerIx) -> Vec<ContainerIx> {
-    let (parts, servers) = (run.shown_placement().roles(), run.shown_servers());
-    let host = |ix: ContainerIx| {
-        let place = servers.iter().position(|&server| server == ix)?;
-        parts.get(place).map(|part| part.representative(place))
+/// Returns all servers of the shard in which the stage draws the server `member`.
+pub(super) fn shard(run: &Run, member: ContainerIx) -> Vec<ContainerIx> {
+    let (placements, servers) = (run.shown_placement().roles(), run.shown_servers());
+    let shard_of = |ix: ContainerIx| {
+        let index = servers.iter().position(|&server| server == ix)?;
+        placements.get(index).map(|placement| placement.representative(index))
     };
-    servers.iter().copied().filter(|&ix| host(ix) == host(of)).collect()
+    servers.iter().copied().filter(|&ix| shard_of(ix) == shard_of(member)).collect()
 }
 
 impl PartitionDraft {

@@ -102,8 +102,8 @@ impl SlotMigration {
         let (first, last) = (Slot::new(first.min(last))?, Slot::new(last.max(first))?);
         let from = slot_selection::owner(run, first).filter(|from| *from != to)?;
         let node = world.node(from)?;
-        let all = node.cluster().me().slots();
-        let slots: Vec<Slot> = all.iter().filter(|slot| first <= *slot && *slot <= last).collect();
+        let owned_slots = node.cluster().me().slots();
+        let slots: Vec<Slot> = owned_slots.iter().filter(|slot| first <= *slot && *slot <= last).collect();
         let ids = (node.cluster().myself(), world.node(to)?.cluster().myself());
         let transfer = Transfer { from, to, slots: slots.iter().copied().collect() };
         let reshard = reshard_command(world, &transfer);
@@ -146,8 +146,8 @@ impl SlotMigration {
     /// Returns the next step if it is due and the previous job has finished.
     pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
         let now = run.world().now();
-        let elsewhere = self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
-        if elsewhere || now + STEP_DELAY < self.next_step_at {
+        let is_other_branch = self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
+        if is_other_branch || now + STEP_DELAY < self.next_step_at {
             self.steps.clear();
         }
         while self.next_step_at <= now && self.job.is_none_or(|job| !is_running(run.world(), job)) {
@@ -171,10 +171,10 @@ impl SlotMigration {
     /// Returns `Completed` if the target has taken over the slots. Otherwise schedules another check, as long as the run
     /// is busy and `WAIT_TIMEOUT` has not passed.
     fn check_completion(&mut self, run: &Run) -> Option<MoveStep> {
-        let own = |ix| Some(run.world().node(ix)?.cluster().me().slots());
-        let within = || (self.slots.0..=self.slots.1).filter_map(Slot::new);
-        let has_some = |ix| own(ix).is_some_and(|own| within().any(|slot| own.contains(slot)));
-        if has_some(self.from) || !has_some(self.to) {
+        let slots_of = |ix| Some(run.world().node(ix)?.cluster().me().slots());
+        let moved_slots = || (self.slots.0..=self.slots.1).filter_map(Slot::new);
+        let owns_any = |ix| slots_of(ix).is_some_and(|slots_of| moved_slots().any(|slot| slots_of.contains(slot)));
+        if owns_any(self.from) || !owns_any(self.to) {
             let now = run.world().now();
             if now < self.started_at + WAIT_TIMEOUT && run.busy().is_some() {
                 self.steps.push_back(FINAL_STEP);
@@ -183,7 +183,7 @@ impl SlotMigration {
             return None;
         }
         let keyspace = run.world().node(self.to)?.keyspace();
-        let keys = within().map(|slot| keyspace.slot_keys(slot).count()).sum();
+        let keys = moved_slots().map(|slot| keyspace.slot_keys(slot).count()).sum();
         let (slots, from, to) = (self.slots, self.from, self.to);
         Some(MoveStep::Completed(CompletedMigration { slots, from, to, keys }))
     }
@@ -232,19 +232,19 @@ fn typed_steps(
     slot: Slot,
     from: ContainerIx,
     to: ContainerIx,
-    (theirs, ours): (NodeId, NodeId),
+    (source_id, target_id): (NodeId, NodeId),
 ) -> [(Millis, MoveStep); 8] {
-    let set = |node: ContainerIx, what: &str, id: NodeId| {
+    let set = |node: ContainerIx, subcommand: &str, id: NodeId| {
         let shell = cli(run.world(), node);
-        MoveStep::Type(format!("{shell} cluster setslot {slot} {what} {id}"))
+        MoveStep::Type(format!("{shell} cluster setslot {slot} {subcommand} {id}"))
     };
     [
-        (COMMAND_DELAY, set(to, "importing", theirs)),
-        (COMMAND_DELAY, set(from, "migrating", ours)),
+        (COMMAND_DELAY, set(to, "importing", source_id)),
+        (COMMAND_DELAY, set(from, "migrating", target_id)),
         (STEP_DELAY, MoveStep::Keys(vec![slot])),
         (COMMAND_DELAY, MoveStep::ReadMigratedKey),
-        (STEP_DELAY, set(to, "node", ours)),
-        (COMMAND_DELAY, set(from, "node", ours)),
+        (STEP_DELAY, set(to, "node", target_id)),
+        (COMMAND_DELAY, set(from, "node", target_id)),
         (COMMAND_DELAY, MoveStep::ReadMigratedKey),
         FINAL_STEP,
     ]
@@ -256,10 +256,10 @@ fn piped_steps(
     slots: &[Slot],
     from: ContainerIx,
     to: ContainerIx,
-    (theirs, ours): (NodeId, NodeId),
+    (source_id, target_id): (NodeId, NodeId),
 ) -> [(Millis, MoveStep); 8] {
-    let set = |node: ContainerIx, what: &str, id: NodeId| {
-        let (all, state) = (slots.iter().copied().collect(), format!("{what} {id}"));
+    let set = |node: ContainerIx, subcommand: &str, id: NodeId| {
+        let (all, state) = (slots.iter().copied().collect(), format!("{subcommand} {id}"));
         if let Some(line) = cluster_commands::set_many_slots(world, node, &all, &state) {
             return MoveStep::Type(line);
         }
@@ -267,12 +267,12 @@ fn piped_steps(
         MoveStep::Pipe(node, slots.iter().map(line).collect())
     };
     [
-        (COMMAND_DELAY, set(to, "importing", theirs)),
-        (COMMAND_DELAY, set(from, "migrating", ours)),
+        (COMMAND_DELAY, set(to, "importing", source_id)),
+        (COMMAND_DELAY, set(from, "migrating", target_id)),
         (STEP_DELAY, MoveStep::Keys(slots.to_vec())),
         (COMMAND_DELAY, MoveStep::ReadMigratedKey),
-        (STEP_DELAY, set(to, "node", ours)),
-        (COMMAND_DELAY, set(from, "node", ours)),
+        (STEP_DELAY, set(to, "node", target_id)),
+        (COMMAND_DELAY, set(from, "node", target_id)),
         (COMMAND_DELAY, MoveStep::ReadMigratedKey),
         FINAL_STEP,
     ]

@@ -30,7 +30,7 @@ pub struct SlotSelection {
     pub owner: Option<ContainerIx>,
     /// The masters that can receive the slots.
     pub targets: Vec<ContainerIx>,
-    /// The master among `takers` that is currently the drop target.
+    /// The master among `targets` that is currently the drop target.
     pub drop_target: Option<ContainerIx>,
     /// Whether the slots are being dragged with a pointer.
     pub is_dragging: bool,
@@ -46,16 +46,16 @@ impl SlotSelection {
             let ranges = node.cluster().me().slots().ranges();
             ranges.into_iter().map(|(first, last)| (first.number(), last.number()))
         });
-        let own = ranges
-            .and_then(|mut all| all.find(|(first, last)| (*first..=*last).contains(&anchor_slot)));
-        let run_of = own.unwrap_or((anchor_slot, anchor_slot));
+        let containing = ranges
+            .and_then(|mut owned_ranges| owned_ranges.find(|(first, last)| (*first..=*last).contains(&anchor_slot)));
+        let range = containing.unwrap_or((anchor_slot, anchor_slot));
         SlotSelection {
             slots: if key.is_some() {
                 (anchor_slot, anchor_slot)
             } else {
-                default_selection(run_of, anchor_slot)
+                default_selection(range, anchor_slot)
             },
-            owner_range: run_of,
+            owner_range: range,
             key,
             owner,
             targets: owner.map(|from| eligible_targets(run, from)).unwrap_or_default(),
@@ -69,15 +69,15 @@ impl SlotSelection {
         let (after, before) =
             (self.anchor_slot, self.anchor_slot.checked_sub(1).unwrap_or(Slot::COUNT - 1));
         let (from, to) = if offset < 0 { (before, after) } else { (after, before) };
-        let (taken, more) =
+        let (selection, extra_slots) =
             (SlotSelection::select_at(run, from, None), offset.unsigned_abs().saturating_sub(1));
         let slots = if offset < 0 {
-            (from.saturating_sub(more).max(taken.owner_range.0), from)
+            (from.saturating_sub(extra_slots).max(selection.owner_range.0), from)
         } else {
-            (from, (from + more).min(taken.owner_range.1))
+            (from, (from + extra_slots).min(selection.owner_range.1))
         };
         let target =
-            Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| taken.targets.contains(it));
+            Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| selection.targets.contains(it));
         let (targets, drop_target) = (target.into_iter().collect(), target.filter(|_| offset != 0));
         *self = SlotSelection {
             slots,
@@ -85,7 +85,7 @@ impl SlotSelection {
             drop_target,
             is_dragging: true,
             anchor_slot: after,
-            ..taken
+            ..selection
         };
     }
     /// Whether the default selection covers only a part of the owner's contiguous range.
@@ -121,16 +121,16 @@ pub fn owner(run: &Run, slot: Slot) -> Option<ContainerIx> {
 pub(crate) fn eligible_targets(run: &Run, from: ContainerIx) -> Vec<ContainerIx> {
     let world = run.world();
     let Some(id) = world.node(from).map(|node| node.cluster().myself()) else { return Vec::new() };
-    let runs = |ix: ContainerIx| world.state(ix) == ContainerState::Running;
-    let takes = |ix: &ContainerIx| {
-        let knows = world.node(*ix).is_some_and(|node| {
+    let is_running = |ix: ContainerIx| world.state(ix) == ContainerState::Running;
+    let can_receive = |ix: &ContainerIx| {
+        let knows_source = world.node(*ix).is_some_and(|node| {
             let cluster = node.cluster();
             cluster.me().is_master() && cluster.peers().any(|(_, peer)| peer.id() == id)
         });
-        *ix != from && knows && runs(*ix)
+        *ix != from && knows_source && is_running(*ix)
     };
-    let all = run.shown_servers().iter().copied();
-    all.filter(|ix| takes(ix) && runs(from)).collect()
+    let servers = run.shown_servers().iter().copied();
+    servers.filter(|ix| can_receive(ix) && is_running(from)).collect()
 }
 
 #[cfg(test)]

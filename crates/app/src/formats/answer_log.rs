@@ -67,8 +67,8 @@ impl RecordedAnswer {
 }
 
 /// What seeds an exercise's individual values besides the student's name. It is part of the hand-in format.
-pub(crate) fn value_seed(variant: &str, draw: &str) -> String {
-    if draw.is_empty() { variant.to_owned() } else { format!("{variant}\n{draw}") }
+pub(crate) fn value_seed(variant: &str, attempt: &str) -> String {
+    if attempt.is_empty() { variant.to_owned() } else { format!("{variant}\n{attempt}") }
 }
 
 impl AnswerLog {

@@ -50,11 +50,11 @@ type Fence<'a> = (usize, &'a str, Vec<(usize, &'a str)>);
 pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, LessonError> {
     let mut found: Vec<LessonBlock<'_>> = Vec::new();
     let mut fence: Option<Fence<'_>> = None;
-    let mut goes_on = false;
+    let mut is_in_paragraph = false;
     for (line, text) in (first..).zip(text.lines()) {
-        let mark = text.trim_end().strip_prefix("```");
+        let fence_name = text.trim_end().strip_prefix("```");
         if let Some((start, name, mut lines)) = fence.take() {
-            match mark {
+            match fence_name {
                 Some("") => {
                     found.push(LessonBlock { line: start, kind: BlockKind::Fence(name, lines) })
                 }
@@ -66,22 +66,22 @@ pub(super) fn blocks(text: &str, first: usize) -> Result<Vec<LessonBlock<'_>>, L
                     fence = Some((start, name, lines));
                 }
             }
-        } else if let Some(name) = mark {
+        } else if let Some(name) = fence_name {
             fence = Some((line, name.trim(), Vec::new()));
-            goes_on = false;
+            is_in_paragraph = false;
         } else if let Some(title) = text.strip_prefix("## ") {
             found.push(LessonBlock { line, kind: BlockKind::Heading(title.trim()) });
-            goes_on = false;
+            is_in_paragraph = false;
         } else if text.trim().is_empty() {
-            goes_on = false;
+            is_in_paragraph = false;
         } else if let (true, Some(LessonBlock { kind: BlockKind::Paragraph(paragraph), .. })) =
-            (goes_on, found.last_mut())
+            (is_in_paragraph, found.last_mut())
         {
             paragraph.push(' ');
             paragraph.push_str(text.trim());
         } else {
             found.push(LessonBlock { line, kind: BlockKind::Paragraph(text.trim().to_owned()) });
-            goes_on = true;
+            is_in_paragraph = true;
         }
     }
     match fence {

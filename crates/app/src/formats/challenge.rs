@@ -112,11 +112,11 @@ impl Challenge {
 
 fn choice<T: Copy>(
     (line, name, value): Field<'_>,
-    all: &[T],
+    options: &[T],
     key: fn(T) -> &'static str,
 ) -> Result<T, LessonError> {
-    all.iter().copied().find(|it| key(*it) == value).ok_or_else(|| {
-        let known: Vec<_> = all.iter().copied().map(key).collect();
+    options.iter().copied().find(|it| key(*it) == value).ok_or_else(|| {
+        let known: Vec<_> = options.iter().copied().map(key).collect();
         let error = LessonError::new(line, "wrong-challenge-value");
         error.with("name", name).with("found", value).with("known", known.join(", "))
     })

@@ -27,12 +27,12 @@ impl ClientLine {
         let (name, args) = text.split_once(' ').unwrap_or((text, ""));
         let config =
             || ClientConfig::parse(args).map_err(|error| LessonError::of_client(line, error));
-        let invalid = |why: String| LessonError::new(line, "wrong-application").with("why", why);
+        let invalid = |reason: String| LessonError::new(line, "wrong-application").with("why", reason);
         Ok(Some(match name {
             "application" => match parse_application(args) {
                 Ok(spec) => ClientLine::Application(ClientConfig::of(&spec)),
-                Err(why) if args.split_whitespace().any(names_client) => {
-                    return Err(invalid(why));
+                Err(reason) if args.split_whitespace().any(names_client) => {
+                    return Err(invalid(reason));
                 }
                 // Exercises that were handed out may have any text after the word.
                 Err(_) => return Ok(None),

@@ -36,10 +36,10 @@ impl Lesson {
 
 impl Condition<'_> {
     /// Whether the condition holds. The failure tests are slow, so the caller supplies their verdict as `survives`.
-    pub(crate) fn holds(self, seen: &CheckContext<'_>, survives: bool) -> bool {
+    pub(crate) fn holds(self, context: &CheckContext<'_>, survives: bool) -> bool {
         match self {
-            Condition::Budget(score) => score.of(seen).is_some_and(|it| score.allows(it)),
-            Condition::Design(spec) => spec.check_world(seen.world).is_ok(),
+            Condition::Budget(score) => score.of(context).is_some_and(|it| score.allows(it)),
+            Condition::Design(spec) => spec.check_world(context.world).is_ok(),
             Condition::Failures => survives,
         }
     }

@@ -109,8 +109,8 @@ impl Course {
 
     /// All steps in order.
     pub(crate) fn steps(&self) -> impl Iterator<Item = CourseStep> {
-        self.chapters.iter().enumerate().flat_map(|(chapter, own)| {
-            (0..own.steps.len()).map(move |step| CourseStep { chapter, step })
+        self.chapters.iter().enumerate().flat_map(|(chapter, content)| {
+            (0..content.steps.len()).map(move |step| CourseStep { chapter, step })
         })
     }
 
@@ -173,13 +173,13 @@ impl Lesson {
 
     /// The excerpt with these parts. It keeps the earlier parts, because they set up the cluster.
     pub(super) fn excerpt(&self, parts: &Range<usize>) -> Option<Lesson> {
-        let limited = |name: &str| format!("{name}{EXCERPT}{}-{}", parts.start + 1, parts.end);
-        let replaces: Vec<String> = self.replaces().map(limited).collect();
+        let excerpt_name = |name: &str| format!("{name}{EXCERPT}{}-{}", parts.start + 1, parts.end);
+        let replaces: Vec<String> = self.replaces().map(excerpt_name).collect();
         Some(Lesson {
-            id: limited(self.key()),
+            id: excerpt_name(self.key()),
             source: Some(self.source_id().to_owned()),
             edition_key: None,
-            digest: limited(&self.digest),
+            digest: excerpt_name(&self.digest),
             text: self.text_with_replaces(&replaces.iter().map(String::as_str).collect::<Vec<_>>()),
             replaces,
             parts: self.parts.get(..parts.end)?.to_vec(),

@@ -21,7 +21,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
         content.push('\n');
     };
     head.lines()
-        .filter(|line| FRONT_MATTER_FIELDS.iter().any(|own| line.starts_with(own)))
+        .filter(|line| FRONT_MATTER_FIELDS.iter().any(|field| line.starts_with(field)))
         .for_each(&mut add);
     for block in blocks(body, 1).unwrap_or_default() {
         match block.kind {
@@ -32,7 +32,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             BlockKind::Fence("predict" | "check", lines) => {
                 for (_, line) in lines {
                     match split_at_arrow(line) {
-                        Some((description, ask)) => add(&format!("{description:.1}{ask}")),
+                        Some((description, expression)) => add(&format!("{description:.1}{expression}")),
                         None if line.starts_with('>') => add(line),
                         None => {}
                     }
@@ -62,10 +62,10 @@ pub(super) fn digest(head: &str, body: &str) -> String {
 /// The first eight hex digits of a text's SHA-1.
 fn short_hash(text: &str) -> String {
     let sum = Sha1::digest(text.as_bytes());
-    sum.iter().take(4).fold(String::new(), |mut said, byte| {
+    sum.iter().take(4).fold(String::new(), |mut hex, byte| {
         // Writing to a string cannot fail.
-        _ = write!(said, "{byte:02x}");
-        said
+        _ = write!(hex, "{byte:02x}");
+        hex
     })
 }
 

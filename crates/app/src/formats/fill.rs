@@ -8,31 +8,31 @@ pub fn fill<E>(
     text: &str,
     mut value: impl FnMut(&str) -> Result<String, E>,
 ) -> Result<Option<String>, E> {
-    let mut said = String::new();
+    let mut filled = String::new();
     for (nth, part) in text.split('`').enumerate() {
         if nth != 0 {
-            said.push('`');
+            filled.push('`');
         }
         if nth % 2 == 1 {
-            said += part;
+            filled += part;
             continue;
         }
         let mut rest = part;
         while let Some((before, inner)) = rest.split_once('{') {
             if let Some(before) = before.strip_suffix('\\') {
-                said += &before.replace("\\}", "}");
-                said.push('{');
+                filled += &before.replace("\\}", "}");
+                filled.push('{');
                 rest = inner;
                 continue;
             }
-            let Some((ask, after)) = inner.split_once('}') else { return Ok(None) };
-            said += &before.replace("\\}", "}");
-            said += &value(ask)?;
+            let Some((expression, after)) = inner.split_once('}') else { return Ok(None) };
+            filled += &before.replace("\\}", "}");
+            filled += &value(expression)?;
             rest = after;
         }
-        said += &rest.replace("\\}", "}");
+        filled += &rest.replace("\\}", "}");
     }
-    Ok(Some(said))
+    Ok(Some(filled))
 }
 
 #[cfg(test)]

@@ -100,12 +100,12 @@ impl HandIn {
 
     /// Normalises the name, and rejects an empty one. Grading checks the limits of each part (`limits`).
     pub(super) fn checked(self) -> Result<HandIn, HandInError> {
-        let mut own = self;
-        own.name = name(&own.name);
-        if own.name.is_empty() {
+        let mut normalized = self;
+        normalized.name = name(&normalized.name);
+        if normalized.name.is_empty() {
             return Err(HandInError::Invalid);
         }
-        Ok(own)
+        Ok(normalized)
     }
 
     /// The work in a part, which is added if there is none yet.
@@ -118,7 +118,7 @@ impl HandIn {
     }
     /// Records a prediction. Only the first guess counts, because the outcome is known afterwards.
     pub fn guess(&mut self, part: usize, choice: usize) {
-        if self.guesses.iter().all(|(own, _)| *own != part) {
+        if self.guesses.iter().all(|(guessed_part, _)| *guessed_part != part) {
             self.guesses.push((part, choice));
         }
     }

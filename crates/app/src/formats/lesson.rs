@@ -1,4 +1,4 @@
-//! A lesson and its parts, as `read` parses them from a file.
+//! A lesson and its parts, as `Lesson::parse` reads them from a file.
 
 use super::challenge::{Challenge, Mechanism};
 use super::input::InputForm;

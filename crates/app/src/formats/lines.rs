@@ -22,14 +22,14 @@ fn parse_block(
     parse: impl Fn(usize, &str) -> Result<LessonLine, LessonError>,
 ) -> Result<Vec<LessonLine>, LessonError> {
     let mut left_us = MAX_PART_US;
-    let limited = |&(line, text): &(usize, &str)| {
+    let parse_within_limit = |&(line, text): &(usize, &str)| {
         let parsed = parse(line, text.trim())?;
         if let LessonLine::Wait(span) = parsed {
             left_us = left_us.checked_sub(span).ok_or_else(|| too_long(line))?;
         }
         Ok(parsed)
     };
-    lines.iter().map(limited).collect()
+    lines.iter().map(parse_within_limit).collect()
 }
 
 fn too_long(line: usize) -> LessonError {
@@ -74,19 +74,19 @@ fn parse_any_line(line: usize, text: &str) -> Result<LessonLine, LessonError> {
             Ok(LessonLine::Directive(text.to_owned()))
         }
         "wait" => {
-            let why = || LessonError::new(line, "wrong-no-span").with("name", name);
-            parse_duration(rest).map(LessonLine::Wait).ok_or_else(why)
+            let make_error = || LessonError::new(line, "wrong-no-span").with("name", name);
+            parse_duration(rest).map(LessonLine::Wait).ok_or_else(make_error)
         }
         TEST_LINE if rest.is_empty() => Ok(LessonLine::Directive(text.to_owned())),
         "design" => design_blocks::line(line, rest).map(|_| LessonLine::Directive(text.to_owned())),
         _ if DataLine::parse(line, text)?.is_some() || NodeLine::parse(line, text)?.is_some() => {
             Ok(LessonLine::Directive(text.to_owned()))
         }
-        _ if DIRECTIVES.iter().any(|own| own.name == name && own.is_live()) => {
+        _ if DIRECTIVES.iter().any(|directive| directive.name == name && directive.is_live()) => {
             Ok(LessonLine::Directive(text.to_owned()))
         }
         _ => {
-            let live = DIRECTIVES.iter().filter(|own| own.is_live()).map(|own| own.name);
+            let live = DIRECTIVES.iter().filter(|directive| directive.is_live()).map(|directive| directive.name);
             Err(LessonError::unknown(
                 line,
                 "wrong-directive",
@@ -117,13 +117,13 @@ pub(crate) fn what_if_tool(directive: &str) -> Option<&str> {
 /// into the console.
 pub fn parse_article_line(text: &str) -> LessonLine {
     let name = text.split(' ').next().unwrap_or_default();
-    let for_redis = |line: &LessonLine| {
+    let is_redis_command = |line: &LessonLine| {
         matches!(line, LessonLine::Directive(_)) && commands::find(name.as_bytes()).is_some()
     };
     parse_any_line(1, text)
         .ok()
         // Running it reports what is wrong with its arguments.
         .or_else(|| (name == "application").then(|| LessonLine::Directive(text.to_owned())))
-        .filter(|line| !for_redis(line))
+        .filter(|line| !is_redis_command(line))
         .unwrap_or_else(|| LessonLine::Type(text.to_owned()))
 }

@@ -148,7 +148,7 @@ const DETAILS: [(&str, Detail); 5] = [
     ("result", Detail::Result),
 ];
 
-/// A fact with which a part labels its nodes.
+/// A property with which a part labels its nodes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum NodeLabelKind {
     Address,
@@ -256,7 +256,7 @@ impl PartView {
 
     fn implied_sections(&self) -> impl Iterator<Item = (Section, ControlTab)> {
         let has_all = self.offers_all();
-        let all = [
+        let candidates = [
             (self.offers(Control::Add), Section::AddServer, ControlTab::Nodes),
             (has_all, Section::KeyCounts, ControlTab::Nodes),
             (self.offers(Control::Application), Section::KeepWriting, ControlTab::Keys),
@@ -264,7 +264,7 @@ impl PartView {
             (has_all, Section::FailNode, ControlTab::Failures),
             (has_all, Section::Restore, ControlTab::Failures),
         ];
-        all.into_iter().filter(|it| it.0).map(|(_, section, tab)| (section, tab))
+        candidates.into_iter().filter(|it| it.0).map(|(_, section, tab)| (section, tab))
     }
 
     pub(crate) fn hides(&self, detail: Detail) -> bool {
@@ -476,9 +476,9 @@ impl Part {
     /// Hides the links of replicas while a question asks for one, unless the file says what to hide.
     fn hide_answers(&mut self) {
         let mut terms = self.questions.iter().flat_map(|it| it.value.subexpressions());
-        let asks = terms
-            .any(|it| matches!(it, slotlab_what_if::checks::Expression::Call(word, _) if word.name == "replica_of"));
-        if asks && !self.view.has_own_hidden {
+        let asks_for_replica = terms
+            .any(|it| matches!(it, slotlab_what_if::checks::Expression::Call(function, _) if function.name == "replica_of"));
+        if asks_for_replica && !self.view.has_own_hidden {
             self.view.hidden.push(Detail::Replication);
         }
     }

@@ -104,8 +104,8 @@ impl TypedQuestion {
     /// The right answer, given the value of the question's expression.
     pub(crate) fn expected(&self, value: CheckValue) -> ExpectedAnswer {
         match (&self.value, value) {
-            (Expression::Call(word, _), CheckValue::Text(text))
-                if word.returns_data && !unquoted(&text).is_empty() =>
+            (Expression::Call(function, _), CheckValue::Text(text))
+                if function.returns_data && !unquoted(&text).is_empty() =>
             {
                 ExpectedAnswer::Exact(text)
             }

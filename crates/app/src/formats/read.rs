@@ -57,6 +57,7 @@ fn parse(id: &str, text: &str) -> Result<Lesson, LessonError> {
     Ok(Lesson { digest: digest(head, body), text: text.to_owned(), values, edition_key, ..lesson })
 }
 
+/// Splits a file into its front matter, without the `---` lines, and the rest.
 fn head_and_body(text: &str) -> Result<(&str, &str), LessonError> {
     let inner = text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n"));
     inner.ok_or_else(|| LessonError::new(1, "wrong-head"))
@@ -123,14 +124,14 @@ fn parse_front_matter_line(
         "version" => _ = number()?,
         "title" => lesson.title = value.to_owned(),
         "chapter" => {
-            let place = CHAPTERS.iter().position(|own| *own == value);
-            lesson.chapter = place
+            let chapter_index = CHAPTERS.iter().position(|item| *item == value);
+            lesson.chapter = chapter_index
                 .ok_or_else(|| LessonError::unknown(line, "wrong-chapter", value, CHAPTERS))?;
         }
         "order" => lesson.order = number()?,
         "minutes" => lesson.minutes = number()?,
         "symptoms" => {
-            lesson.symptoms = value.split('|').map(|own| own.trim().to_owned()).collect();
+            lesson.symptoms = value.split('|').map(|item| item.trim().to_owned()).collect();
         }
         "lab" if lab_names().any(|name| name == value) => lesson.lab = value.to_owned(),
         "lab" => return Err(LessonError::unknown(line, "wrong-lab", value, lab_names())),
@@ -204,30 +205,31 @@ fn add_part(lesson: &mut Lesson, line: usize, heading: &str) {
             && name.chars().all(|c| matches!(c, 'a'..='z' | '0'..='9' | '-'))
     };
     let number = (lesson.parts.len() + 1).to_string();
-    let named = heading.strip_suffix('}').and_then(|it| it.rsplit_once(" {#"));
-    let (title, name) = named
+    let title_and_name = heading.strip_suffix('}').and_then(|it| it.rsplit_once(" {#"));
+    let (title, name) = title_and_name
         .filter(|it| is_name(it.1) && lesson.part_named(it.1).is_none())
         .unwrap_or((heading, &number));
     let (name, title) = (name.to_owned(), title.trim_end().to_owned());
     lesson.parts.push(Part { name, title, line, ..Part::default() });
 }
 
-/// Adds a piece to the last part. Content below a task is shown only once the task is done.
-fn add_content(lesson: &mut Lesson, piece: ContentBlock) {
+/// Adds content to the last part. Content below a task is shown only once the task is done.
+fn add_content(lesson: &mut Lesson, content: ContentBlock) {
     if let Some(part) = lesson.parts.last_mut() {
         let list =
             if part.task == Task::Read { &mut part.above_task } else { &mut part.after_task };
-        list.push(piece);
+        list.push(content);
     }
 }
 
+/// Adds the fenced block `name` to the last part, as content, as its task or as a detail.
 fn fence(
     lesson: &mut Lesson,
     line: usize,
     name: &str,
     lines: &Lines<'_>,
 ) -> Result<(), LessonError> {
-    let piece = match name {
+    let content = match name {
         "do" => Some(ContentBlock::Do(buttons(lines)?)),
         "output" => Some(ContentBlock::Output(
             lines.iter().map(|(_, text)| text.trim().to_owned()).collect(),
@@ -235,18 +237,18 @@ fn fence(
         "why" => Some(ContentBlock::Why(why(line, lines)?)),
         _ => None,
     };
-    if let Some(piece) = piece {
-        add_content(lesson, piece);
+    if let Some(content) = content {
+        add_content(lesson, content);
         return Ok(());
     }
     let Some(part) = lesson.parts.last_mut() else { return Ok(()) };
     let task = match name {
         "predict" => Some(Task::Predict(predict(line, lines)?)),
         "check" => match check(lines)? {
-            own if own.goals.is_empty() && part.failures.is_none() => {
+            exercise if exercise.goals.is_empty() && part.failures.is_none() => {
                 return Err(LessonError::new(line, "wrong-no-goal"));
             }
-            own => Some(Task::Exercise(own)),
+            exercise => Some(Task::Exercise(exercise)),
         },
         "failures" => {
             set_once(&mut part.failures, line, name, || design_blocks::failures(line, lines))?;
@@ -277,9 +279,9 @@ fn set_detail(
         ("begin", _) => part.setup = script(lines)?,
         // Read by `set_views`, once the task is known.
         ("view", _) => {}
-        ("hint", Task::Exercise(own)) => own.hints.push(paragraph(lines)),
-        ("solution", Task::Exercise(own)) => own.solution = script(lines)?,
-        ("wrong", Task::Exercise(own)) => own.wrong_solution = script(lines)?,
+        ("hint", Task::Exercise(exercise)) => exercise.hints.push(paragraph(lines)),
+        ("solution", Task::Exercise(exercise)) => exercise.solution = script(lines)?,
+        ("wrong", Task::Exercise(exercise)) => exercise.wrong_solution = script(lines)?,
         ("mistake", Task::Exercise(_)) => part.mistakes.extend(mistakes(lines)?),
         ("rule", _) => set_once(&mut part.rule, line, name, || Ok(paragraph(lines)))?,
         ("command", _) => part.commands.extend(lines.iter().map(|it| it.1.to_owned())),
@@ -319,11 +321,11 @@ fn set_once<T>(
 fn set_task(part: &mut Part, line: usize, task: Task) -> Result<(), LessonError> {
     match (&mut part.task, task) {
         (Task::Read, task) => part.task = task,
-        (Task::Exercise(own), Task::Exercise(new))
-            if own.goals.is_empty() || new.goals.is_empty() =>
+        (Task::Exercise(current), Task::Exercise(added))
+            if current.goals.is_empty() || added.goals.is_empty() =>
         {
-            own.goals.extend(new.goals);
-            own.rules.extend(new.rules);
+            current.goals.extend(added.goals);
+            current.rules.extend(added.rules);
         }
         _ => return Err(LessonError::new(line, "wrong-two-tasks")),
     }

@@ -22,7 +22,7 @@ impl Lesson {
         // `replaces` is in order, and an archived version also grades those before it.
         let mut since = self.replaces().skip_while(|it| *it != digest);
         let (_, text) = since
-            .find_map(|it| ARCHIVED.iter().find(|(own, _)| *own == LessonRef::decode(it).lesson))?;
+            .find_map(|it| ARCHIVED.iter().find(|(archived_digest, _)| *archived_digest == LessonRef::decode(it).lesson))?;
         let mut archived = Lesson::parse(self.source_id(), text).ok()?;
         if let Some(parts) = &self.excerpt {
             archived = archived.excerpt(parts)?;
@@ -72,14 +72,14 @@ impl Lesson {
 
     /// This exercise's file with exactly these earlier versions.
     pub(crate) fn text_with_replaces(&self, digests: &[&str]) -> String {
-        let (mut text, mut rules) = (String::new(), 0);
+        let (mut text, mut delimiter_count) = (String::new(), 0);
         for line in self.text.lines() {
-            let is_rule = line.trim() == "---";
-            rules += usize::from(is_rule);
-            if is_rule && rules == 2 && !digests.is_empty() {
+            let is_delimiter = line.trim() == "---";
+            delimiter_count += usize::from(is_delimiter);
+            if is_delimiter && delimiter_count == 2 && !digests.is_empty() {
                 text += &format!("{KEY} {}\n", digests.join(" "));
             }
-            if rules != 1 || !line.trim_start().starts_with(KEY) {
+            if delimiter_count != 1 || !line.trim_start().starts_with(KEY) {
                 text += line;
                 text.push('\n');
             }
@@ -97,6 +97,7 @@ fn has_same_order(old: &[TypedQuestion], new: &[TypedQuestion]) -> bool {
         })
 }
 
+/// Whether two parts have the same setup and kind of task, and run the same lines for a prediction.
 fn runs_same_lines((a, b): (&Part, &Part)) -> bool {
     a.setup == b.setup
         && match (&a.task, &b.task) {

@@ -134,8 +134,8 @@ fn context(lines: &[&str]) -> String {
     };
     let is_short = |line: &str| line.chars().nth(CONTEXT_CHARS).is_none() && !line.contains(WORD);
     let context = match lines {
-        [.., before, own] if words(own).is_empty() && is_short(before) => words(before),
-        [.., own] => words(own),
+        [.., before, link_line] if words(link_line).is_empty() && is_short(before) => words(before),
+        [.., link_line] => words(link_line),
         [] => String::new(),
     };
     context.chars().take(CONTEXT_CHARS).collect()

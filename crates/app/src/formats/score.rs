@@ -68,9 +68,9 @@ impl Score {
     }
 
     /// The run's score, or `None` if it is unknown or negative.
-    pub(crate) fn of(&self, seen: &CheckContext<'_>) -> Option<u64> {
-        let CheckValue::Number(score) = self.value.value(seen) else { return None };
-        u64::try_from(score).ok().filter(|_| !self.value.is_unknown(seen))
+    pub(crate) fn of(&self, context: &CheckContext<'_>) -> Option<u64> {
+        let CheckValue::Number(score) = self.value.value(context) else { return None };
+        u64::try_from(score).ok().filter(|_| !self.value.is_unknown(context))
     }
 
     pub(crate) fn allows(&self, score: u64) -> bool {
@@ -83,6 +83,7 @@ impl Score {
     }
 }
 
+/// Splits `name: value`. A line that starts with `- ` has the name `-`.
 fn field(text: &str) -> (&str, &str) {
     let measure = text.trim().strip_prefix("- ").map(|it| ("-", it));
     let (name, value) = measure.or_else(|| text.split_once(':')).unwrap_or((text, ""));
@@ -101,6 +102,7 @@ fn parse_measure(line: usize, text: &str) -> Result<(String, Expression), Lesson
     }
 }
 
+/// Parses the singular and the plural, as in `{n} slot | {n} slots`. A single form serves as both.
 fn parse_unit(line: usize, text: &str) -> Result<[String; 2], LessonError> {
     let forms: [&str; 2] = text.split_once('|').unwrap_or((text, text)).into();
     if forms.iter().any(|it| !it.contains(NUMBER) || it.contains('|')) {

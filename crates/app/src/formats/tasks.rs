@@ -10,7 +10,7 @@ use slotlab_what_if::checks::expression::Expression;
 
 /// Validates the `{…}` expressions in a text, so that errors are found when the file is parsed.
 pub(super) fn check_values(text: &str, line: usize) -> Result<(), LessonError> {
-    let read = |ask: &str| Expression::read_value(ask, line).map(|_| String::new());
+    let read = |expression: &str| Expression::read_value(expression, line).map(|_| String::new());
     match fill(text, read)? {
         Some(_) => Ok(()),
         None => Err(LessonError::new(line, "wrong-open-brace")),
@@ -19,10 +19,10 @@ pub(super) fn check_values(text: &str, line: usize) -> Result<(), LessonError> {
 
 /// Parses a line of the form `text => check`.
 pub(super) fn labelled_check(line: usize, text: &str) -> Result<(String, Expression), LessonError> {
-    let (description, ask) = slotlab_what_if::checks::tokens::split_at_arrow(text)
+    let (description, expression) = slotlab_what_if::checks::tokens::split_at_arrow(text)
         .ok_or_else(|| LessonError::new(line, "wrong-no-arrow"))?;
     check_values(description, line)?;
-    Ok((description.trim().to_owned(), Expression::read(ask, line)?))
+    Ok((description.trim().to_owned(), Expression::read(expression, line)?))
 }
 
 pub(super) fn predict(line: usize, lines: &Lines<'_>) -> Result<Prediction, LessonError> {
@@ -31,8 +31,8 @@ pub(super) fn predict(line: usize, lines: &Lines<'_>) -> Result<Prediction, Less
     for &(line, text) in lines {
         if let Some(choice) = text.strip_prefix("- ") {
             predict.choices.push(labelled_check(line, choice)?);
-        } else if let Some(done) = text.strip_prefix("> ") {
-            run.push((line, done));
+        } else if let Some(script_line) = text.strip_prefix("> ") {
+            run.push((line, script_line));
         } else if predict.choices.is_empty() {
             predict.question = format!("{} {}", predict.question, text.trim()).trim().to_owned();
         } else {
@@ -41,8 +41,8 @@ pub(super) fn predict(line: usize, lines: &Lines<'_>) -> Result<Prediction, Less
     }
     predict.run = script(&run)?;
     if predict.choices.len() < 2 || predict.question.is_empty() || predict.run.is_empty() {
-        let why = "wrong-predict";
-        return Err(LessonError::new(line, why));
+        let error_id = "wrong-predict";
+        return Err(LessonError::new(line, error_id));
     }
     Ok(predict)
 }
@@ -55,8 +55,8 @@ pub(super) fn check(lines: &Lines<'_>) -> Result<Exercise, LessonError> {
         } else if let Some(rule) = text.strip_prefix("! ") {
             exercise.rules.push(labelled_check(line, rule)?);
         } else {
-            let why = "wrong-check-line";
-            return Err(LessonError::new(line, why));
+            let error_id = "wrong-check-line";
+            return Err(LessonError::new(line, error_id));
         }
     }
     Ok(exercise)
@@ -64,21 +64,21 @@ pub(super) fn check(lines: &Lines<'_>) -> Result<Exercise, LessonError> {
 
 pub(super) fn why(line: usize, lines: &Lines<'_>) -> Result<WhyQuestion, LessonError> {
     let mut why = WhyQuestion::default();
-    let mut right = None;
+    let mut right_index = None;
     for (_, text) in lines {
         if let Some(description) = text.strip_prefix("> ") {
             why.explanation =
                 format!("{} {}", why.explanation, description.trim()).trim().to_owned();
         } else if let Some(choice) = text.strip_prefix("- ").or(text.strip_prefix("* ")) {
             if text.starts_with('*') {
-                right = Some(why.choices.len());
+                right_index = Some(why.choices.len());
             }
             why.choices.push(choice.trim().to_owned());
         } else {
             why.question = format!("{} {}", why.question, text.trim()).trim().to_owned();
         }
     }
-    why.correct_index = right.ok_or_else(|| LessonError::new(line, "wrong-no-right"))?;
+    why.correct_index = right_index.ok_or_else(|| LessonError::new(line, "wrong-no-right"))?;
     Ok(why)
 }
 

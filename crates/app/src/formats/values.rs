@@ -69,8 +69,8 @@ pub(super) fn formula_error(
     line: usize,
 ) -> Option<LessonError> {
     let text = text.lines().nth(line.checked_sub(1)?).filter(|_| !definitions.is_empty())?;
-    let mut inside = text.split("${").skip(1).filter_map(|it| Some(it.split_once('}')?.0));
-    let formula = inside.find(|it| !is_name(it))?;
+    let mut expansions = text.split("${").skip(1).filter_map(|it| Some(it.split_once('}')?.0));
+    let formula = expansions.find(|it| !is_name(it))?;
     Some(LessonError::new(line, "wrong-values-formula").with("found", format!("${{{formula}}}")))
 }
 
@@ -93,19 +93,19 @@ fn statements<'a>(lines: &'a [(usize, String)]) -> Result<Vec<ValueStatement<'a>
     if let Some((line, _)) = lines.get(MAX_LINES) {
         return Err(LessonError::new(*line, "wrong-values-count").with("most", MAX_LINES));
     }
-    let mut all: Vec<ValueStatement<'_>> = Vec::new();
+    let mut parsed: Vec<ValueStatement<'_>> = Vec::new();
     for &(line, ref text) in lines {
         let (name, formula) = match (text.strip_prefix("require "), text.split_once('=')) {
             (Some(condition), _) => (None, condition),
             (None, Some((name, formula))) if is_name(name.trim()) => (Some(name.trim()), formula),
             _ => return Err(LessonError::new(line, "wrong-values-line")),
         };
-        if let Some(name) = name.filter(|_| all.iter().any(|it| it.name == name)) {
+        if let Some(name) = name.filter(|_| parsed.iter().any(|it| it.name == name)) {
             return Err(LessonError::new(line, "wrong-values-twice").with("name", name));
         }
-        all.push(ValueStatement { line, name, formula: tokens(formula, line)? });
+        parsed.push(ValueStatement { line, name, formula: tokens(formula, line)? });
     }
-    Ok(all)
+    Ok(parsed)
 }
 
 fn is_name(text: &str) -> bool {

@@ -29,40 +29,40 @@ struct Change<'a> {
 }
 
 /// Finds the changes in the open file that can be copied to the other servers' files.
-pub(crate) fn find_changes(editor: &Editor, past: &UndoHistory) -> Option<ConfigSync> {
+pub(crate) fn find_changes(editor: &Editor, history: &UndoHistory) -> Option<ConfigSync> {
     let open = editor.open_file();
     let configs: BTreeSet<&str> = editor.parsed().configs.values().map(String::as_str).collect();
     let others: Vec<&str> = configs.iter().copied().filter(|path| *path != open).collect();
     if others.len() == configs.len() {
         return None;
     }
-    let now = editor.files().get(open)?;
-    let changes = changes(text_before_edits(past, open)?, now);
-    let (mut files, mut agree, mut settings) = (Vec::new(), 0, Vec::new());
+    let current_text = editor.files().get(open)?;
+    let changes = changes(text_before_edits(history, open)?, current_text);
+    let (mut files, mut agreeing_count, mut settings) = (Vec::new(), 0, Vec::new());
     for path in &others {
         let Some(text) = editor.files().get(path) else { continue };
         let applied: Vec<&Change<'_>> =
             changes.iter().filter(|change| change.can_apply_to(text)).collect();
-        let new = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, now));
-        for said in applied.iter().flat_map(|change| change.new_lines()) {
-            if !settings.contains(&said) {
-                settings.push(said);
+        let new_text = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, current_text));
+        for setting in applied.iter().flat_map(|change| change.new_lines()) {
+            if !settings.contains(&setting) {
+                settings.push(setting);
             }
         }
-        agree += usize::from(changes.iter().all(|change| change.is_applied_in(&new)));
+        agreeing_count += usize::from(changes.iter().all(|change| change.is_applied_in(&new_text)));
         if !applied.is_empty() {
-            files.push(((*path).to_owned(), new));
+            files.push(((*path).to_owned(), new_text));
         }
     }
-    let total_files = (agree == others.len()).then_some(configs.len());
+    let total_files = (agreeing_count == others.len()).then_some(configs.len());
     (!files.is_empty()).then_some(ConfigSync { files, total_files, settings })
 }
 
 /// The text of a file before the user's first edit since changes were last copied to the other files.
-fn text_before_edits<'a>(past: &'a UndoHistory, file: &str) -> Option<&'a str> {
-    let spread =
-        past.done.iter().rposition(|step| matches!(step.action, UserAction::SyncedConfigs(_)));
-    past.done.iter().skip(spread.map_or(0, |at| at + 1)).find_map(|step| {
+fn text_before_edits<'a>(history: &'a UndoHistory, file: &str) -> Option<&'a str> {
+    let last_sync =
+        history.done.iter().rposition(|step| matches!(step.action, UserAction::SyncedConfigs(_)));
+    history.done.iter().skip(last_sync.map_or(0, |at| at + 1)).find_map(|step| {
         match (&step.action, &step.transition) {
             (UserAction::EditedFile(edited), Transition::RestoreFiles(snapshot))
                 if edited == file =>
@@ -113,22 +113,22 @@ impl Change<'_> {
     /// Returns `text` with this change applied. A new setting goes below the same line as in `model`, if `text` has
     /// that line.
     fn apply(&self, text: &str, model: &str) -> String {
-        let is_mine = |line: &&str| name(line).as_deref() == Some(&self.name);
+        let is_this_setting = |line: &&str| name(line).as_deref() == Some(&self.name);
         let lines: Vec<&str> = text.lines().collect();
         let above = || {
-            let at = model.lines().position(|line| is_mine(&line))?;
+            let at = model.lines().position(|line| is_this_setting(&line))?;
             let above = model.lines().take(at).filter(|line| !line.trim().is_empty()).last()?;
-            lines.iter().position(|line| *line == above).map(|place| place + 1)
+            lines.iter().position(|line| *line == above).map(|position| position + 1)
         };
-        let place = lines.iter().position(&is_mine).or_else(above);
-        let place = place.unwrap_or(lines.len());
-        let rest = |lines: &[&str]| -> Vec<String> {
-            lines.iter().filter(|line| !is_mine(line)).map(|line| (*line).to_owned()).collect()
+        let position = lines.iter().position(&is_this_setting).or_else(above);
+        let position = position.unwrap_or(lines.len());
+        let other_lines = |lines: &[&str]| -> Vec<String> {
+            lines.iter().filter(|line| !is_this_setting(line)).map(|line| (*line).to_owned()).collect()
         };
-        let mut new = rest(&lines[..place]);
-        new.extend(self.after.iter().map(|line| (*line).to_owned()));
-        new.extend(rest(&lines[place..]));
-        new.join("\n") + if text.ends_with('\n') || text.is_empty() { "\n" } else { "" }
+        let mut new_lines = other_lines(&lines[..position]);
+        new_lines.extend(self.after.iter().map(|line| (*line).to_owned()));
+        new_lines.extend(other_lines(&lines[position..]));
+        new_lines.join("\n") + if text.ends_with('\n') || text.is_empty() { "\n" } else { "" }
     }
 }
 

@@ -42,11 +42,11 @@ impl EditorSnapshot {
 
 /// Parses the files. A lab without files gets no diagnostics, since its servers are started from the console.
 fn parse_files(files: &Files) -> LoadedProject {
-    let mut reading = compose::read(files);
+    let mut project = compose::read(files);
     if is_blank(files) {
-        reading.diagnostics.clear();
+        project.diagnostics.clear();
     }
-    reading
+    project
 }
 
 fn is_blank(files: &Files) -> bool {
@@ -60,7 +60,7 @@ impl Editor {
     pub(crate) fn snapshot(&self) -> EditorSnapshot {
         EditorSnapshot { files: self.files.clone(), open_file: self.open_file.clone() }
     }
-    /// Creates a workbench for these files, with the Compose file open.
+    /// Creates an editor for these files, with the Compose file open.
     pub fn new(files: Files) -> Editor {
         // Without files, what is typed becomes the compose file.
         let first = if is_blank(&files) {
@@ -71,7 +71,7 @@ impl Editor {
         let (open_file, parsed) = (first.unwrap_or_default().to_owned(), parse_files(&files));
         Editor { files, open_file, line: 0, parsed, revision: 0 }
     }
-    /// Creates a workbench with the files of the built-in tutorial lab.
+    /// Creates an editor with the files of the built-in tutorial lab.
     pub fn tutorial() -> Editor {
         Editor::new(LABS[0].files())
     }
@@ -99,13 +99,13 @@ impl Editor {
     pub fn config_users(&self) -> (Vec<String>, Vec<String>) {
         let Some(spec) = &self.parsed.spec else { return Default::default() };
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        let named = servers.iter().zip(server_names::of(spec, &servers));
-        let reads =
+        let named_servers = servers.iter().zip(server_names::of(spec, &servers));
+        let reads_open_file =
             |ix: &ContainerIx| self.parsed.configs.get(ix).is_some_and(|it| *it == self.open_file);
-        let (mine, others): (Vec<_>, Vec<_>) = named.partition(|(ix, _)| reads(ix));
+        let (readers, others): (Vec<_>, Vec<_>) = named_servers.partition(|(ix, _)| reads_open_file(ix));
         let names =
             |list: Vec<(&ContainerIx, String)>| list.into_iter().map(|(_, name)| name).collect();
-        (names(mine), names(others))
+        (names(readers), names(others))
     }
     /// A counter that is incremented when the files, the open file or the requested line change.
     pub fn revision(&self) -> u64 {
@@ -151,8 +151,8 @@ impl Editor {
     }
     /// Renames a file and opens it. Returns false if `to` is invalid or already exists.
     pub(crate) fn rename(&mut self, from: &str, to: &str) -> bool {
-        let may = !to.trim().is_empty() && self.files.get(to).is_none();
-        let Some(text) = self.files.get(from).filter(|_| may).map(str::to_owned) else {
+        let is_name_free = !to.trim().is_empty() && self.files.get(to).is_none();
+        let Some(text) = self.files.get(from).filter(|_| is_name_free).map(str::to_owned) else {
             return false;
         };
         let files = self.files.clone().with(to, text);
@@ -168,15 +168,15 @@ impl Editor {
     }
     /// Deletes a file, and opens another if it was the open one. Returns whether the file existed.
     pub(crate) fn delete(&mut self, file: &str) -> bool {
-        let gone = self.files.remove(file).is_some();
-        if gone {
+        let existed = self.files.remove(file).is_some();
+        if existed {
             self.reparse();
         }
-        if gone && self.open_file == file {
+        if existed && self.open_file == file {
             let next = self.files.compose_file().or(self.files.iter().next());
             self.open_file = next.map(|(path, _)| path.to_owned()).unwrap_or_default();
         }
-        gone
+        existed
     }
     /// Adds or overwrites files, and opens the first of them.
     pub(crate) fn add_files(&mut self, files: &Files) {
@@ -217,25 +217,25 @@ impl Editor {
 pub(crate) fn with_bus_ports(text: &str) -> Option<(String, u32)> {
     /// The offset of the cluster bus port from the client port.
     const ABOVE: u32 = 10_000;
-    let (mut lines, mut first) = (Vec::new(), None);
+    let (mut lines, mut first_added) = (Vec::new(), None);
     for line in text.lines() {
         lines.push(line.to_owned());
         let item = line.trim_start().strip_prefix("- ").unwrap_or_default();
-        let Some((host, inner)) = item.trim().trim_matches(['"', '\'']).split_once(':') else {
+        let Some((host, container)) = item.trim().trim_matches(['"', '\'']).split_once(':') else {
             continue;
         };
         let port = |text: &str| text.parse::<u16>().ok().map(u32::from);
-        let (Some(host), Some(inner)) = (port(host), port(inner)) else { continue };
-        let both = format!("{}:{}", host + ABOVE, inner + ABOVE);
-        let below = host.checked_sub(ABOVE).zip(inner.checked_sub(ABOVE));
-        let is_bus = below.is_some_and(|(host, inner)| text.contains(&format!("{host}:{inner}")));
-        if !is_bus && inner + ABOVE <= u32::from(u16::MAX) && !text.contains(&both) {
+        let (Some(host), Some(container)) = (port(host), port(container)) else { continue };
+        let bus_mapping = format!("{}:{}", host + ABOVE, container + ABOVE);
+        let client_ports = host.checked_sub(ABOVE).zip(container.checked_sub(ABOVE));
+        let is_bus = client_ports.is_some_and(|(host, container)| text.contains(&format!("{host}:{container}")));
+        if !is_bus && container + ABOVE <= u32::from(u16::MAX) && !text.contains(&bus_mapping) {
             let indent = &line[..line.len() - line.trim_start().len()];
-            lines.push(format!("{indent}- \"{both}\""));
-            first.get_or_insert(lines.len() as u32);
+            lines.push(format!("{indent}- \"{bus_mapping}\""));
+            first_added.get_or_insert(lines.len() as u32);
         }
     }
-    Some((lines.join("\n") + "\n", first?))
+    Some((lines.join("\n") + "\n", first_added?))
 }
 
 #[cfg(test)]

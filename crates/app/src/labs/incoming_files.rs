@@ -23,29 +23,29 @@ fn missing_paths(project: &LoadedProject) -> Vec<String> {
     project.diagnostics.iter().filter_map(missing_path).collect()
 }
 
-/// Finds the path in `missed` that equals `path`, or else the only one that ends with it.
-fn matching_path<'a>(path: &str, missed: &'a [String]) -> Option<&'a String> {
-    if let Some(same) = missed.iter().find(|missed| *missed == path) {
+/// Finds the path in `missing` that equals `path`, or else the only one that ends with it.
+fn matching_path<'a>(path: &str, missing: &'a [String]) -> Option<&'a String> {
+    if let Some(same) = missing.iter().find(|missing| *missing == path) {
         return Some(same);
     }
-    let below = format!("/{path}");
-    let mut places = missed.iter().filter(|missed| missed.ends_with(&below));
-    places.next().filter(|place| places.all(|other| other == *place))
+    let suffix = format!("/{path}");
+    let mut candidates = missing.iter().filter(|missing| missing.ends_with(&suffix));
+    candidates.next().filter(|candidate| candidates.all(|other| other == *candidate))
 }
 
-/// Moves each file to its matching path in `missed`, if there is one.
-fn move_to_missing_paths(files: &Files, missed: &[String]) -> Files {
+/// Moves each file to its matching path in `missing`, if there is one.
+fn move_to_missing_paths(files: &Files, missing: &[String]) -> Files {
     files.iter().fold(Files::new(), |placed, (path, text)| {
-        placed.with(matching_path(path, missed).map_or(path, String::as_str), text)
+        placed.with(matching_path(path, missing).map_or(path, String::as_str), text)
     })
 }
 
 /// Adds those of the previously dropped `loose` files that the project lacks.
 pub(crate) fn with_loose_files(mut files: Files, loose: &Files) -> Files {
     if !loose.is_empty() {
-        let missed = missing_paths(&compose::read(&files));
-        for (path, text) in move_to_missing_paths(loose, &missed).iter() {
-            if missed.iter().any(|missed| missed == path) {
+        let missing = missing_paths(&compose::read(&files));
+        for (path, text) in move_to_missing_paths(loose, &missing).iter() {
+            if missing.iter().any(|missing| missing == path) {
                 files.insert(path, text);
             }
         }
@@ -56,8 +56,8 @@ pub(crate) fn with_loose_files(mut files: Files, loose: &Files) -> Files {
 /// Moves incoming files to the paths at which the project lacks them or has an older version.
 pub(crate) fn place_files(files: &Files, editor: &Editor) -> Files {
     let files = move_to_missing_paths(files, &missing_paths(editor.parsed()));
-    let own: Vec<String> = editor.files().iter().map(|(path, _)| path.to_owned()).collect();
-    move_to_missing_paths(&files, &own)
+    let existing: Vec<String> = editor.files().iter().map(|(path, _)| path.to_owned()).collect();
+    move_to_missing_paths(&files, &existing)
 }
 
 /// Records the folder's name in `lab.json` as the project name, if the names of containers or networks depend on it.
@@ -68,17 +68,17 @@ pub(crate) fn with_project_name(files: Files, folder: Option<&str>) -> Files {
     let Some(folder) = folder.filter(is_plain).filter(|_| files.get(LAB_FILE).is_none()) else {
         return files;
     };
-    let reading = compose::read(&files);
-    let (default, network) =
-        (format!("{}-", reading.lab.project), format!("{}_", folder.to_lowercase()));
-    let names_containers = reading
+    let loaded = compose::read(&files);
+    let (default_prefix, network_prefix) =
+        (format!("{}-", loaded.lab.project), format!("{}_", folder.to_lowercase()));
+    let names_containers = loaded
         .spec
         .iter()
         .flat_map(|spec| &spec.containers)
-        .any(|own| own.name.starts_with(&default));
-    if reading.spec.is_some()
+        .any(|container| container.name.starts_with(&default_prefix));
+    if loaded.spec.is_some()
         && !names_containers
-        && !files.iter().any(|(_, text)| text.contains(&network))
+        && !files.iter().any(|(_, text)| text.contains(&network_prefix))
     {
         return files;
     }

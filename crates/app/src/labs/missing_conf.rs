@@ -20,9 +20,9 @@ const CONSEQUENCES: [DiagnosticCode; 7] = [
 const BUS_OFFSET: u32 = 10_000;
 
 /// The missing files, in the order of the Compose file.
-fn paths(reading: &LoadedProject) -> Vec<String> {
+fn paths(project: &LoadedProject) -> Vec<String> {
     let mut paths = Vec::new();
-    let diagnostics = reading
+    let diagnostics = project
         .diagnostics
         .iter()
         .filter(|diagnostic| diagnostic.code == DiagnosticCode::ConfigMissing);
@@ -47,10 +47,10 @@ pub(crate) fn diagnostics(project: &LoadedProject) -> Vec<Diagnostic> {
 }
 
 /// If `text` looks like a `redis.conf`, returns it under the path of the first missing file.
-pub(crate) fn from_pasted_text(reading: &LoadedProject, text: &str) -> Option<Files> {
+pub(crate) fn from_pasted_text(project: &LoadedProject, text: &str) -> Option<Files> {
     let is_conf = text.lines().any(|line| line.trim_start().starts_with("cluster-enabled "))
         && !text.contains(['<', '>']);
-    let path = paths(reading).into_iter().next().filter(|_| is_conf)?;
+    let path = paths(project).into_iter().next().filter(|_| is_conf)?;
     Some(Files::new().with(&path, text))
 }
 
@@ -67,14 +67,14 @@ fn expected_ports(spec: &Spec, container: &Container) -> Vec<u16> {
     let mut ports = Vec::new();
     for job in &spec.containers {
         let Program::Cli { argv, .. } = &job.program else { continue };
-        let is_own = |host: &str| {
+        let is_this_container = |host: &str| {
             [container.name.as_str(), &container.service].contains(&host)
                 || network.addresses.iter().any(|(_, ip)| ip.to_string() == host)
                 || job.namespace == container.namespace
                     && ["127.0.0.1", "localhost"].contains(&host)
         };
-        let own = argv.iter().filter_map(|it| it.split_once(':')).filter(|(host, _)| is_own(host));
-        ports.extend(own.filter_map(|(_, port)| port.parse::<u16>().ok()));
+        let endpoints = argv.iter().filter_map(|it| it.split_once(':')).filter(|(host, _)| is_this_container(host));
+        ports.extend(endpoints.filter_map(|(_, port)| port.parse::<u16>().ok()));
     }
     let published = || network.published.iter().map(|it| it.container_port);
     let is_bus = |port: u16| published().any(|it| u32::from(it) + BUS_OFFSET == u32::from(port));
@@ -112,29 +112,29 @@ impl Editor {
     /// to copy and each missing file belongs to one server.
     #[inline(never)]
     pub(crate) fn missing_conf_copies(&self) -> Option<ConfCopies> {
-        let (reading, paths) = (self.parsed(), paths(self.parsed()));
-        let spec = reading.spec.as_ref()?;
-        let (mut source, mut taken, mut lacking) = (None, Vec::new(), Vec::new());
+        let (project, paths) = (self.parsed(), paths(self.parsed()));
+        let spec = project.spec.as_ref()?;
+        let (mut source, mut used_ports, mut unconfigured) = (None, Vec::new(), Vec::new());
         for (ix, server) in spec.servers() {
             let container = spec.container(ix)?;
-            match (reading.configs.get(&ix), server.config.cluster_enabled) {
-                (None, false) => lacking.push(container),
+            match (project.configs.get(&ix), server.config.cluster_enabled) {
+                (None, false) => unconfigured.push(container),
                 (file, is_clustered) => {
-                    taken.push((container.namespace, server.config.port));
+                    used_ports.push((container.namespace, server.config.port));
                     source = source.or(file.filter(|_| is_clustered).zip(Some(server.config.port)));
                 }
             }
         }
-        let (source, old) = source.filter(|_| !paths.is_empty() && paths.len() == lacking.len())?;
+        let (source, source_port) = source.filter(|_| !paths.is_empty() && paths.len() == unconfigured.len())?;
         let text = self.files().get(source)?;
         let mut copies =
             ConfCopies { source: source.to_string(), ports: Vec::new(), files: Files::new() };
-        for (path, container) in paths.iter().zip(lacking) {
-            let mut candidates = expected_ports(spec, container).into_iter().chain(old..=u16::MAX);
-            let port = candidates.find(|port| !taken.contains(&(container.namespace, *port)))?;
-            taken.push((container.namespace, port));
+        for (path, container) in paths.iter().zip(unconfigured) {
+            let mut candidates = expected_ports(spec, container).into_iter().chain(source_port..=u16::MAX);
+            let port = candidates.find(|port| !used_ports.contains(&(container.namespace, *port)))?;
+            used_ports.push((container.namespace, port));
             copies.ports.push(port);
-            copies.files.insert(path, with_port(text, old, port));
+            copies.files.insert(path, with_port(text, source_port, port));
         }
         Some(copies)
     }

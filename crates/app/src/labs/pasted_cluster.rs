@@ -24,10 +24,10 @@ pub struct PasteDraft {
 }
 
 impl PasteDraft {
-    pub(crate) fn new(given: &str, listing: &Listing, lang: Lang) -> PasteDraft {
+    pub(crate) fn new(text: &str, listing: &Listing, lang: Lang) -> PasteDraft {
         let pasted = &listing.pasted;
         PasteDraft {
-            initial_text: given.into(),
+            initial_text: text.into(),
             summary: Summary::of(pasted),
             notes: pasted.notes.clone(),
             conflicts: paste::disagreements(pasted),

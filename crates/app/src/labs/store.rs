@@ -67,11 +67,11 @@ const MAX_LABS: u64 = 1 << 53;
 
 impl LabStore {
     /// Creates an empty store. `storage::lab_records` loads the labs into it.
-    pub(crate) fn new(kept: &BrowserState) -> LabStore {
+    pub(crate) fn new(browser: &BrowserState) -> LabStore {
         LabStore {
-            last_id: kept.tab_id % MAX_LABS,
-            date: (kept.date, 0),
-            snapshots: PartSnapshots::restore(kept),
+            last_id: browser.tab_id % MAX_LABS,
+            date: (browser.date, 0),
+            snapshots: PartSnapshots::restore(browser),
             ..LabStore::default()
         }
     }
@@ -132,11 +132,11 @@ impl LabStore {
     /// The identifier for a new run of the open lab.
     pub(crate) fn next_run(&self) -> RunRef {
         let lab = self.open_run.lab;
-        let kept = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.number));
+        let saved_numbers = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.number));
         let parked =
-            self.parked_runs.iter().map(|parked| parked.run_ref).filter(|spot| spot.lab == lab);
-        let known = kept.chain(parked.map(|spot| spot.run)).chain([self.open_run.run]);
-        RunRef { lab, run: known.max().unwrap_or(0) + 1 }
+            self.parked_runs.iter().map(|parked| parked.run_ref).filter(|parked_ref| parked_ref.lab == lab);
+        let numbers = saved_numbers.chain(parked.map(|parked_ref| parked_ref.run)).chain([self.open_run.run]);
+        RunRef { lab, run: numbers.max().unwrap_or(0) + 1 }
     }
     /// Schedules a save for the next frame, or `MIN_SAVE_INTERVAL_MS` after the previous save if that is later.
     /// Saving cannot wait until the page closes, since a browser that crashes gives no warning.
@@ -155,27 +155,27 @@ impl LabStore {
     /// Updates this window's references to a lab whose ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         let parked = self.parked_runs.iter_mut().map(|parked| &mut parked.run_ref);
-        for spot in parked.chain([&mut self.open_run]).filter(|spot| spot.lab == from) {
-            spot.lab = to;
+        for reference in parked.chain([&mut self.open_run]).filter(|reference| reference.lab == from) {
+            reference.lab = to;
         }
     }
     /// Renames a lab. Returns its previous name, or `None` if there is no such lab.
     pub(crate) fn rename(&mut self, id: LabId, name: String) -> Option<String> {
         let lab = Lab { name, ..self.labs.get(&id)?.clone() };
-        let nth = self.name_ordinal(id, &lab);
-        let own = self.labs.get_mut(&id)?;
-        own.name_ordinal = nth;
-        Some(std::mem::replace(&mut own.name, lab.name))
+        let ordinal = self.name_ordinal(id, &lab);
+        let stored = self.labs.get_mut(&id)?;
+        stored.name_ordinal = ordinal;
+        Some(std::mem::replace(&mut stored.name, lab.name))
     }
     /// The number that distinguishes `lab` from other used labs with the same name. It is 0 if there are none.
     pub(crate) fn name_ordinal(&self, id: LabId, lab: &Lab) -> u32 {
-        let same = |other: &Lab| {
+        let has_same_name = |other: &Lab| {
             other.name == lab.name
                 && (!lab.name.is_empty() || other.built_in_name == lab.built_in_name)
         };
-        let others = self.labs.iter().filter(|(own, other)| **own != id && other.is_used());
+        let others = self.labs.iter().filter(|(other_id, other)| **other_id != id && other.is_used());
         others
-            .filter(|(_, other)| same(other))
+            .filter(|(_, other)| has_same_name(other))
             .map(|(_, other)| other.name_ordinal + 1)
             .max()
             .unwrap_or(0)
@@ -184,12 +184,12 @@ impl LabStore {
     /// higher id does so, so that both agree.
     pub(crate) fn distinguish_open_lab_from(&mut self, other: LabId) {
         let id = self.open().lab;
-        let (Some(mine), Some(theirs)) = (self.get(id), self.get(other)) else { return };
-        let is_same = (&mine.name, &mine.built_in_name, mine.name_ordinal)
-            == (&theirs.name, &theirs.built_in_name, theirs.name_ordinal);
-        if is_same && theirs.is_used() && (other < id || other != id && !mine.is_used()) {
-            let nth = self.name_ordinal(id, mine);
-            self.get_mut(id).into_iter().for_each(|lab| lab.name_ordinal = nth);
+        let (Some(open_lab), Some(other_lab)) = (self.get(id), self.get(other)) else { return };
+        let is_same = (&open_lab.name, &open_lab.built_in_name, open_lab.name_ordinal)
+            == (&other_lab.name, &other_lab.built_in_name, other_lab.name_ordinal);
+        if is_same && other_lab.is_used() && (other < id || other != id && !open_lab.is_used()) {
+            let ordinal = self.name_ordinal(id, open_lab);
+            self.get_mut(id).into_iter().for_each(|lab| lab.name_ordinal = ordinal);
             self.schedule_save();
         }
     }
@@ -205,10 +205,10 @@ impl LabStore {
     }
     /// Updates a lab's files, undo history and one of its runs, if the lab still exists. Earlier runs without actions
     /// are dropped, and only the last `MAX_RUNS` are kept.
-    pub(crate) fn write(&mut self, id: LabId, files: &Files, past: String, run: Option<SavedRun>) {
+    pub(crate) fn write(&mut self, id: LabId, files: &Files, history: String, run: Option<SavedRun>) {
         let date = self.date();
         let Some(lab) = self.labs.get_mut(&id) else { return };
-        (lab.files, lab.date, lab.undo_history) = (files.clone(), date, past);
+        (lab.files, lab.date, lab.undo_history) = (files.clone(), date, history);
         if let Some(run) = run {
             lab.runs.retain(|old| old.number != run.number && 0 < old.action_count);
             lab.runs.push(run);
@@ -225,13 +225,13 @@ impl LabStore {
         let open = self.get(self.open_run.lab)?;
         let saved_runs =
             |lab: &Lab| -> Vec<String> { lab.runs.iter().map(|run| run.link.clone()).collect() };
-        let same = |lab: &Lab| {
+        let is_unused_copy = |lab: &Lab| {
             (&lab.name, &lab.files) == (&open.name, &open.files)
                 && saved_runs(lab) == saved_runs(open)
                 && !UndoHistory::read(&lab.undo_history).has_work()
         };
         let duplicate =
-            |(id, lab): (&LabId, &Lab)| (*id != self.open_run.lab && same(lab)).then_some(*id);
+            |(id, lab): (&LabId, &Lab)| (*id != self.open_run.lab && is_unused_copy(lab)).then_some(*id);
         let duplicate = self.labs.iter().find_map(duplicate)?;
         self.labs.remove(&duplicate);
         Some(duplicate)
@@ -249,20 +249,20 @@ impl LabStore {
         }
     }
     /// Removes and returns a run that was kept in memory.
-    pub(crate) fn take_parked_run(&mut self, spot: RunRef) -> Option<ParkedRun> {
-        let at = self.parked_runs.iter().position(|parked| parked.run_ref == spot)?;
+    pub(crate) fn take_parked_run(&mut self, wanted: RunRef) -> Option<ParkedRun> {
+        let at = self.parked_runs.iter().position(|parked| parked.run_ref == wanted)?;
         Some(self.parked_runs.remove(at))
     }
     /// The last run of a lab, unless the page stopped unexpectedly in it.
     pub(crate) fn last_run(&self, lab: LabId) -> Option<RunRef> {
         let run = self.get(lab)?.runs.last();
-        let stopped = run.is_some_and(|run| run.has_crashed);
-        (!stopped).then(|| RunRef { lab, run: run.map_or(0, |run| run.number) })
+        let is_crashed = run.is_some_and(|run| run.has_crashed);
+        (!is_crashed).then(|| RunRef { lab, run: run.map_or(0, |run| run.number) })
     }
     /// Marks the run in which the page stopped unexpectedly.
-    pub(crate) fn mark_crashed(&mut self, spot: RunRef) {
-        let runs = self.labs.get_mut(&spot.lab).map(|lab| &mut lab.runs);
-        for run in runs.into_iter().flatten().filter(|run| run.number == spot.run) {
+    pub(crate) fn mark_crashed(&mut self, run_ref: RunRef) {
+        let runs = self.labs.get_mut(&run_ref.lab).map(|lab| &mut lab.runs);
+        for run in runs.into_iter().flatten().filter(|run| run.number == run_ref.run) {
             run.has_crashed = true;
         }
     }

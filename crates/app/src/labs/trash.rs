@@ -24,8 +24,8 @@ impl Trash {
     pub(crate) fn get(&self, id: LabId) -> Option<&(u64, Lab)> {
         self.0.get(&id)
     }
-    pub(crate) fn insert(&mut self, id: LabId, deleted: u64, lab: Lab) {
-        self.0.insert(id, (deleted, lab));
+    pub(crate) fn insert(&mut self, id: LabId, deleted_at: u64, lab: Lab) {
+        self.0.insert(id, (deleted_at, lab));
     }
     pub(crate) fn remove(&mut self, id: LabId) -> Option<Lab> {
         self.0.remove(&id).map(|(_, lab)| lab)

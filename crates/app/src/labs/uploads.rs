@@ -9,17 +9,17 @@ use slotlab_common::primitives::order::Arrange;
 pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, SkipReason)>) {
     // Take the shallowest files first, so that the Compose file is kept if a folder has too many.
     uploads.arrange_by(|upload| upload.path.matches('/').count());
-    let (mut files, mut skipped, mut loose) = (Files::new(), Vec::new(), 0);
+    let (mut files, mut skipped, mut non_zip_count) = (Files::new(), Vec::new(), 0);
     for Upload { path, text, .. } in uploads {
-        let entry = path_in_zip(&path);
-        let reason = match (text, normalize_path(entry.unwrap_or(&path))) {
+        let zip_entry = path_in_zip(&path);
+        let reason = match (text, normalize_path(zip_entry.unwrap_or(&path))) {
             (Err(error), _) => SkipReason::Unreadable(error),
             (_, None) => SkipReason::OutsideProject,
-            (_, Some(inside)) if files.get(&inside).is_some() => SkipReason::Duplicate,
-            _ if entry.is_none() && loose == MAX_FILES => SkipReason::ProjectFull,
-            (Ok(text), Some(inside)) => {
-                loose += usize::from(entry.is_none());
-                files.insert(&inside, text);
+            (_, Some(project_path)) if files.get(&project_path).is_some() => SkipReason::Duplicate,
+            _ if zip_entry.is_none() && non_zip_count == MAX_FILES => SkipReason::ProjectFull,
+            (Ok(text), Some(project_path)) => {
+                non_zip_count += usize::from(zip_entry.is_none());
+                files.insert(&project_path, text);
                 continue;
             }
         };

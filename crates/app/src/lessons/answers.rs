@@ -64,23 +64,23 @@ impl<'a> LessonState<'a> {
         let Some(at) = self.lessons.active.as_ref().filter(|at| !at.expected.is_empty()) else {
             return Vec::new();
         };
-        let log = self.open_attempt().map_or(&at.answers, |given| &given.log);
+        let log = self.open_attempt().map_or(&at.answers, |attempt| &attempt.log);
         let keys = self.lessons.answer_keys().into_iter().enumerate();
         keys.map(|(index, key)| {
             let (omitted, was_right) = log.omitted.tries(at.part, index);
             let tries = self.open_attempt().map(|_| key.question.tries.saturating_sub(omitted));
             let verdicts = key.judge(log.typed(at.part, index), tries.unwrap_or(usize::MAX));
-            let right = verdicts.iter().position(|it| it.is_right);
-            let shown = right.or(verdicts.iter().rposition(|it| it.canonical.is_some()));
+            let right_index = verdicts.iter().position(|it| it.is_right);
+            let shown_index = right_index.or(verdicts.iter().rposition(|it| it.canonical.is_some()));
             QuestionState {
                 key,
-                answer: shown.and_then(|nth| log.typed(at.part, index).nth(nth)),
+                answer: shown_index.and_then(|nth| log.typed(at.part, index).nth(nth)),
                 draft: self
                     .open_attempt()
                     .and_then(|it| it.draft((at.part, index)))
                     .filter(|it| !it.is_empty()),
-                is_right: was_right || right.is_some(),
-                tries_left: tries.map(|all| all - verdicts.iter().filter(|it| it.uses_try).count()),
+                is_right: was_right || right_index.is_some(),
+                tries_left: tries.map(|max_tries| max_tries - verdicts.iter().filter(|it| it.uses_try).count()),
                 answered_values: verdicts.into_iter().filter_map(|it| it.canonical).collect(),
             }
         })
@@ -90,13 +90,13 @@ impl<'a> LessonState<'a> {
     /// An answer in the open part, at the cursor's time.
     pub(super) fn recorded_answer(self, response: AnswerValue) -> Option<RecordedAnswer> {
         let (at, now) = (self.lessons.active.as_ref()?, self.run.as_ref()?.world().now());
-        let since = at.part_start().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
-        Some(RecordedAnswer { part: at.part, response, at: since })
+        let elapsed_us = at.part_start().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
+        Some(RecordedAnswer { part: at.part, response, at: elapsed_us })
     }
 
     /// Whether the open exercise belongs to an assignment that shows no solutions.
     pub(crate) fn withholds_solutions(self) -> bool {
-        self.open_attempt().is_some_and(|given| given.withholds_solutions)
+        self.open_attempt().is_some_and(|attempt| attempt.withholds_solutions)
     }
 }
 
@@ -128,11 +128,11 @@ impl LessonHandler<'_> {
         let Some(question) = self.lessons.active.as_ref().map(|at| (at.part, index)) else {
             return;
         };
-        let Some(given) = self.attempt_mut() else { return };
-        if given.draft(question).unwrap_or_default() != text {
-            given.drafts.retain(|it| it.0 != question);
+        let Some(attempt) = self.attempt_mut() else { return };
+        if attempt.draft(question).unwrap_or_default() != text {
+            attempt.drafts.retain(|it| it.0 != question);
             // Keep one character more than the limit, so that an overlong answer is still rejected.
-            given.drafts.push((question, text.chars().take(MAX_ANSWER_CHARS + 1).collect()));
+            attempt.drafts.push((question, text.chars().take(MAX_ANSWER_CHARS + 1).collect()));
             self.save_attempt();
         }
     }
@@ -149,9 +149,9 @@ impl LessonHandler<'_> {
 
     /// Records a prediction. The first one in a part counts, and the others are only listed.
     pub(crate) fn record_prediction(&mut self, part: usize, choice: usize) {
-        let Some(given) = self.attempt_mut() else { return };
-        given.hand_in.guess(part, choice);
-        if !given.hand_in.guesses.contains(&(part, choice)) {
+        let Some(attempt) = self.attempt_mut() else { return };
+        attempt.hand_in.guess(part, choice);
+        if !attempt.hand_in.guesses.contains(&(part, choice)) {
             self.record_answer(AnswerValue::Prediction(choice));
         }
     }
@@ -160,8 +160,8 @@ impl LessonHandler<'_> {
     pub(crate) fn record_answer(&mut self, response: AnswerValue) {
         let answer = self.lesson_state().recorded_answer(response);
         let (Some(at), Some(answer)) = (&mut self.lessons.active, answer) else { return };
-        let given = self.visit.as_mut().and_then(|visit| visit.attempt.as_mut());
-        let log = given.map_or(&mut at.answers, |given| &mut given.log);
+        let attempt = self.visit.as_mut().and_then(|visit| visit.attempt.as_mut());
+        let log = attempt.map_or(&mut at.answers, |attempt| &mut attempt.log);
         log.record(answer);
         self.save_attempt();
     }

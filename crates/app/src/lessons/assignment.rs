@@ -35,10 +35,10 @@ pub(crate) struct OpenAssignment {
     /// Whether the dialog asks for the name instead of listing the exercises.
     pub(crate) asks_name: bool,
     pub(crate) link: String,
-    /// See [`Homework::id`].
+    /// See `Assignment::id`.
     pub(crate) id: u32,
     pub(crate) withholds_solutions: bool,
-    /// See [`Homework::has_points`].
+    /// See `Assignment::has_points`.
     pub(crate) has_points: bool,
     /// Whether the hand-in dialog is for this assignment, not for a single exercise that is open beside it.
     pub(crate) is_handing_in: bool,
@@ -80,9 +80,9 @@ impl OpenAssignment {
         }
     }
     /// The assignment of this tab before a reload; else the last one of this browser.
-    pub(crate) fn restore(kept: &BrowserState) -> Option<OpenAssignment> {
-        let link = kept.session_storage.get(LINK_KEY).or(kept.local_storage.get(LINK_KEY))?;
-        OpenAssignment::read(link, kept.session_storage.get(STUDENT_KEY))
+    pub(crate) fn restore(browser: &BrowserState) -> Option<OpenAssignment> {
+        let link = browser.session_storage.get(LINK_KEY).or(browser.local_storage.get(LINK_KEY))?;
+        OpenAssignment::read(link, browser.session_storage.get(STUDENT_KEY))
     }
     /// The tag that separates work in this assignment from other work on the lesson, and seeds its individual values.
     /// Empty if the work is not kept separately.
@@ -91,17 +91,17 @@ impl OpenAssignment {
         if is_separate { self.id.to_string() } else { String::new() }
     }
     /// Whether an attempt belongs to this lesson and has this assignment's variant.
-    pub(crate) fn matches(&self, lesson: &Lesson, given: &StudentAttempt) -> bool {
-        lesson.digest == given.hand_in.exercise && self.variant(lesson) == given.log.variant
+    pub(crate) fn matches(&self, lesson: &Lesson, attempt: &StudentAttempt) -> bool {
+        lesson.digest == attempt.hand_in.exercise && self.variant(lesson) == attempt.log.variant
     }
     /// The score with the attempt that `attempt_at` gives for each exercise and its index; None without a task.
     pub(crate) fn percent<'a>(
         &self,
-        class: &Lessons,
+        lessons: &Lessons,
         attempt_at: impl Fn(usize, &Lesson) -> Option<&'a StudentAttempt>,
     ) -> Option<usize> {
         assignment_score(self.exercises.iter().enumerate().filter_map(|(nth, assigned)| {
-            let Ok(lesson) = assigned.lesson(class) else { return Some(None) };
+            let Ok(lesson) = assigned.lesson(lessons) else { return Some(None) };
             let score = attempt_at(nth, lesson).map_or(0.0, |it| exact_percent(it.score(lesson)));
             tasks(lesson).next().map(|_| Some(score))
         }))
@@ -123,13 +123,13 @@ impl AssignedExercise {
     /// The exercise's lesson, in the page's language if it is built in.
     pub(crate) fn lesson<'a>(
         &'a self,
-        class: &'a Lessons,
+        lessons: &'a Lessons,
     ) -> Result<&'a Lesson, UnavailableExercise<'a>> {
         if let Some(file) = &self.file {
             return file.as_ref().map_err(UnavailableExercise::BadFile);
         }
         let id = if let Handout::BuiltIn(id) = &self.handout { id.as_str() } else { "" };
-        let found = class.assigned(id).filter(|_| id != CUSTOM_ID);
+        let found = lessons.assigned(id).filter(|_| id != CUSTOM_ID);
         found.ok_or(UnavailableExercise::UnknownLesson(id))
     }
     /// How many of the lesson's tasks are solved, and how many it has.
@@ -140,7 +140,7 @@ impl AssignedExercise {
     pub(crate) fn is_finished(&self, lesson: &Lesson) -> bool {
         match self.score(lesson) {
             (_, 0) => self.attempt.as_ref().is_some_and(|attempt| attempt.was_at_end),
-            (solved, of) => solved == of,
+            (solved, total) => solved == total,
         }
     }
 }
@@ -164,9 +164,9 @@ impl<'a> LessonState<'a> {
     pub(crate) fn assigned_position(self) -> Option<usize> {
         let assignment = self.lessons.assignment.as_ref()?;
         let student = assignment.student.as_ref()?;
-        let given = self.open_attempt().filter(|given| given.belongs_to(student))?;
+        let attempt = self.open_attempt().filter(|attempt| attempt.belongs_to(student))?;
         assignment.exercises.iter().position(|assigned| {
-            assigned.lesson(self.lessons).is_ok_and(|lesson| assignment.matches(lesson, given))
+            assigned.lesson(self.lessons).is_ok_and(|lesson| assignment.matches(lesson, attempt))
         })
     }
 
@@ -177,9 +177,9 @@ impl<'a> LessonState<'a> {
             .assignment
             .as_ref()
             .filter(|_| !self.lessons.assignment_lacks_lessons())?;
-        let open = self.assigned_position();
+        let open_index = self.assigned_position();
         assignment.percent(self.lessons, |nth, _| {
-            if open == Some(nth) {
+            if open_index == Some(nth) {
                 self.open_attempt()
             } else {
                 assignment.exercises[nth].attempt.as_ref()
@@ -199,7 +199,7 @@ impl<'a> LessonState<'a> {
     pub(crate) fn assigned_index(self, id: &str) -> Option<usize> {
         self.assigned_position()?;
         let mut exercises = self.lessons.assignment.as_ref()?.exercises.iter();
-        exercises.position(|it| matches!(&it.handout, Handout::BuiltIn(own) if own == id))
+        exercises.position(|it| matches!(&it.handout, Handout::BuiltIn(lesson_id) if lesson_id == id))
     }
 
     /// Whether this built-in exercise is part of what the student is working on.
@@ -224,11 +224,11 @@ impl<'a> LessonState<'a> {
 
     /// The first unfinished exercise after the open one, wrapping around.
     pub(crate) fn next_assigned(self) -> Option<(usize, &'a Lesson)> {
-        let (open, given) = (self.assigned_position()?, self.open_attempt()?);
+        let (open, attempt) = (self.assigned_position()?, self.open_attempt()?);
         let exercises = &self.lessons.assignment.as_ref()?.exercises;
         (open + 1..exercises.len()).chain(0..open).find_map(|nth| {
             let lesson = exercises[nth].lesson(self.lessons).ok()?;
-            let is_other = lesson.digest != given.hand_in.exercise;
+            let is_other = lesson.digest != attempt.hand_in.exercise;
             (is_other && !exercises[nth].is_finished(lesson)).then_some((nth, lesson))
         })
     }
@@ -241,8 +241,8 @@ impl<'a> LessonState<'a> {
         for attempt in assignment.exercises.iter().filter_map(|it| it.attempt.as_ref()) {
             // An exercise may be listed twice, and the name may have been typed in another case before.
             if hand_ins.iter().all(|it| it.hand_in.exercise != attempt.hand_in.exercise) {
-                let hand = HandIn { name: name.clone(), ..attempt.hand_in.clone() };
-                hand_ins.push(ExerciseAttempt::new(hand, attempt.log.clone()));
+                let renamed = HandIn { name: name.clone(), ..attempt.hand_in.clone() };
+                hand_ins.push(ExerciseAttempt::new(renamed, attempt.log.clone()));
             }
         }
         (!hand_ins.is_empty()).then(|| Submission::of_attempts(&assignment.title, hand_ins))
@@ -255,8 +255,8 @@ impl LessonHandler<'_> {
         let is_at_end = self.lessons.open_lesson().is_some_and(|(lesson, at)| {
             at.part + 1 == lesson.parts.len() && !matches!(at.phase, PartPhase::Predicting { .. })
         });
-        if let Some(given) = self.attempt_mut() {
-            given.was_at_end |= is_at_end;
+        if let Some(attempt) = self.attempt_mut() {
+            attempt.was_at_end |= is_at_end;
         }
     }
 }

@@ -73,9 +73,9 @@ impl StudentAttempt {
             self.log.typed(part, question).count() + self.log.omitted.tries(part, question).0
         };
         let has_failed = |(index, question): (usize, &TypedQuestion)| {
-            let all = self.long_answers.iter().chain(&self.log.omitted.answers);
-            let own = all.filter(|it| (it.part, it.question) == (part, index));
-            question.tries <= tries(index) && own.map(|it| it.is_right).max() == Some(false)
+            let verdicts = self.long_answers.iter().chain(&self.log.omitted.answers);
+            let question_verdicts = verdicts.filter(|it| (it.part, it.question) == (part, index));
+            question.tries <= tries(index) && question_verdicts.map(|it| it.is_right).max() == Some(false)
         };
         let has_open_goals =
             self.log.has_points && self.points.of(part).goals < lesson.parts[part].goal_points();
@@ -106,9 +106,9 @@ impl StudentAttempt {
         if work.as_ref().is_some_and(|it| !it.actions.is_empty() || self.has_solved(part)) {
             self.log.omitted.set_actions(part, false);
         }
-        let known = self.hand_in.work_mut(part);
-        let hints = hints.max(known.hints);
-        *known = PartWork { part, hints, ..work.unwrap_or_else(|| known.clone()) };
+        let recorded = self.hand_in.work_mut(part);
+        let hints = hints.max(recorded.hints);
+        *recorded = PartWork { part, hints, ..work.unwrap_or_else(|| recorded.clone()) };
     }
     /// Adds verdicts without duplicates. A verdict whose answer is missing from the log is listed as omitted.
     pub(super) fn add_verdicts(&mut self, mut verdicts: Vec<AnswerVerdict>) {
@@ -137,9 +137,9 @@ impl LessonHandler<'_> {
 
     /// Adds `micros` to the time spent on the exercise.
     pub(crate) fn add_time_spent(&mut self, micros: u64) {
-        if let Some(given) = self.attempt_mut() {
-            given.time_spent_us += micros.min(MAX_FRAME_US);
-            given.hand_in.seconds = given.time_spent_us / 1_000_000;
+        if let Some(attempt) = self.attempt_mut() {
+            attempt.time_spent_us += micros.min(MAX_FRAME_US);
+            attempt.hand_in.seconds = attempt.time_spent_us / 1_000_000;
         }
     }
 
@@ -151,14 +151,14 @@ impl LessonHandler<'_> {
             return;
         };
         let (part, hints) = (at.part, at.hints);
-        let seen = |work| PartWork {
+        let with_fingerprint = |work| PartWork {
             fingerprint: self.cx.run.as_ref().map(|run| fingerprint(run.world(), &[])),
             ..work
         };
-        let work = self.lesson_state().current_work().and_then(Result::ok).map(seen);
+        let work = self.lesson_state().current_work().and_then(Result::ok).map(with_fingerprint);
         let work = self.record_points(work);
-        if let Some(given) = self.attempt_mut().filter(|given| !given.solved.contains(&part)) {
-            given.set_work(part, hints, work);
+        if let Some(attempt) = self.attempt_mut().filter(|attempt| !attempt.solved.contains(&part)) {
+            attempt.set_work(part, hints, work);
         }
     }
 
@@ -181,30 +181,30 @@ impl LessonHandler<'_> {
         };
         self.cx.effects.push(scroll);
         self.lessons.active.iter_mut().for_each(|at| at.hints = hints);
-        let Some(given) = self.attempt_mut() else { return };
-        let work = given.hand_in.work_mut(part);
+        let Some(attempt) = self.attempt_mut() else { return };
+        let work = attempt.hand_in.work_mut(part);
         work.hints = work.hints.max(hints);
         if is_solution {
-            given.log.record_solution(part);
+            attempt.log.record_solution(part);
             self.save_attempt();
         }
     }
 
     /// Downloads the hand-in as a file.
     pub(crate) fn save_hand_in(&mut self) {
-        let set = self
+        let submission = self
             .lesson_state()
             .submission()
-            .map(|set| (set.hand_ins[0].name.clone(), set.to_text()));
+            .map(|submission| (submission.hand_ins[0].name.clone(), submission.to_text()));
         let single = || {
             self.lesson_state()
                 .open_attempt()
-                .map(|given| (given.hand_in.name.clone(), given.attempt().to_text()))
+                .map(|attempt| (attempt.hand_in.name.clone(), attempt.attempt().to_text()))
         };
-        let Some((name, code)) = set.or_else(single) else { return };
-        let letter = |c: char| if c.is_alphanumeric() { c } else { '-' };
-        let name: String = name.chars().map(letter).collect();
-        let text = code + "\n";
+        let Some((name, link)) = submission.or_else(single) else { return };
+        let file_name_char = |c: char| if c.is_alphanumeric() { c } else { '-' };
+        let name: String = name.chars().map(file_name_char).collect();
+        let text = link + "\n";
         self.cx.effects.push(Effect::DownloadText { name: format!("{name}.handin.txt"), text });
     }
 }
@@ -222,7 +222,7 @@ impl super::Lessons {
     /// Forgets the exercise file with this digest, unless it is open.
     pub(crate) fn forget_custom_exercise(&mut self, digest: &str) {
         let is_open = self.is_custom_exercise_open();
-        self.custom_exercise.take_if(|own| own.digest == digest && !is_open);
+        self.custom_exercise.take_if(|it| it.digest == digest && !is_open);
     }
     pub(crate) fn is_custom_exercise_open(&self) -> bool {
         self.active.as_ref().is_some_and(|at| at.id == CUSTOM_ID)

@@ -74,8 +74,8 @@ impl LessonVisit {
     }
 
     /// Sets the lab that opens when the lesson is left.
-    pub(crate) fn set_return_to(&mut self, back: Option<RunRef>) {
-        self.return_to = back;
-        self.bookmark.iter_mut().for_each(|it| it.active.return_to = back);
+    pub(crate) fn set_return_to(&mut self, run_ref: Option<RunRef>) {
+        self.return_to = run_ref;
+        self.bookmark.iter_mut().for_each(|it| it.active.return_to = run_ref);
     }
 }

@@ -78,9 +78,9 @@ impl Progress {
 
     /// The step at which the course was left; None if it was not begun.
     pub(crate) fn course_position(&self) -> Option<CourseStep> {
-        let chapters = self.0.iter().filter_map(|(id, own)| {
+        let chapters = self.0.iter().filter_map(|(id, progress)| {
             let ProgressKey::Chapter(chapter) = ProgressKey::decode(id) else { return None };
-            Some((own.date, CourseStep { chapter, step: own.part }))
+            Some((progress.date, CourseStep { chapter, step: progress.part }))
         });
         chapters.max().map(|(_, at)| at)
     }
@@ -95,8 +95,8 @@ impl Lessons {
 
     /// The step that Continue opens.
     pub(crate) fn step_to_continue(&self) -> CourseStep {
-        let left = self.progress.course_position().filter(|at| self.course.part(*at).is_some());
-        left.or_else(|| self.next_open_step(CourseStep::default())).unwrap_or_default()
+        let left_at = self.progress.course_position().filter(|at| self.course.part(*at).is_some());
+        left_at.or_else(|| self.next_open_step(CourseStep::default())).unwrap_or_default()
     }
 
     /// The first step from this one on that is not done, wrapping around.
@@ -129,10 +129,10 @@ impl Lessons {
 
     /// The listed challenges, by their numbers.
     pub(crate) fn challenges(&self) -> Vec<&Lesson> {
-        let mut all: Vec<_> =
+        let mut challenges: Vec<_> =
             self.listed().map(|it| it.1).filter(|it| it.challenge.is_some()).collect();
-        all.arrange_by(|it| it.order);
-        all
+        challenges.arrange_by(|it| it.order);
+        challenges
     }
 
     /// The course's last step in which the learner places the nodes.
@@ -153,12 +153,12 @@ impl Lessons {
             let unsolved = others.filter(|it| self.results().best(&it.id).is_none());
             return unsolved.min_by_key(|it| it.order <= lesson.order);
         }
-        let mut all: Vec<_> =
+        let mut library: Vec<_> =
             self.listed().map(|it| it.1).filter(|it| it.challenge.is_none()).collect();
-        let next = all.iter().position(|it| it.id == id).map_or(0, |index| index + 1);
-        all.rotate_left(next);
-        let mut others = all.into_iter().filter(|it| it.id != id);
-        others.find(|lesson| self.progress.of(&lesson.id).is_none_or(|known| !known.done))
+        let next = library.iter().position(|it| it.id == id).map_or(0, |index| index + 1);
+        library.rotate_left(next);
+        let mut others = library.into_iter().filter(|it| it.id != id);
+        others.find(|lesson| self.progress.of(&lesson.id).is_none_or(|saved| !saved.done))
     }
 }
 
@@ -217,13 +217,13 @@ impl LessonHandler<'_> {
     pub(crate) fn complete_step(&mut self, step: CourseStep) {
         let Some(date) = self.visit_step(step, true) else { return };
         self.lessons.refresh_progress();
-        let class = &*self.lessons;
-        let Some(lesson) = class.course.part(step).and_then(|it| class.named(it.0.source_id()))
+        let lessons = &*self.lessons;
+        let Some(lesson) = lessons.course.part(step).and_then(|it| lessons.named(it.0.source_id()))
         else {
             return;
         };
         let is_done = |part: &Part| {
-            class
+            lessons
                 .saved_progress
                 .steps
                 .get(&step_name(&lesson.id, &part.name))

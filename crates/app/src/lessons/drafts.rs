@@ -27,7 +27,7 @@ impl StudentAttempt {
     /// The unsolved parts that have a draft.
     pub(crate) fn parts_with_drafts(&self, steps: std::ops::Range<usize>) -> Vec<usize> {
         let has_draft = |part: &usize| {
-            self.drafts.iter().any(|((own, _), draft)| own == part && !draft.trim().is_empty())
+            self.drafts.iter().any(|((draft_part, _), draft)| draft_part == part && !draft.trim().is_empty())
         };
         steps.filter(|part| has_draft(part) && !self.has_solved(*part)).collect()
     }
@@ -37,8 +37,8 @@ impl StudentAttempt {
             checked;
         answers.into_iter().for_each(|answer| self.log.record(answer));
         self.add_verdicts(verdicts);
-        for ((own, question), draft) in &mut self.drafts {
-            if *own == part && !unreadable.contains(question) {
+        for ((draft_part, question), draft) in &mut self.drafts {
+            if *draft_part == part && !unreadable.contains(question) {
                 draft.clear();
             }
         }
@@ -65,9 +65,9 @@ impl LessonState<'_> {
                 None => unreadable.push(index),
             }
         }
-        let mut given = self.open_attempt()?.clone();
-        answers.iter().for_each(|answer| given.log.record(answer.clone()));
-        let visit = LessonVisit { attempt: Some(Box::new(given)), ..LessonVisit::default() };
+        let mut updated = self.open_attempt()?.clone();
+        answers.iter().for_each(|answer| updated.log.record(answer.clone()));
+        let visit = LessonVisit { attempt: Some(Box::new(updated)), ..LessonVisit::default() };
         let after = LessonState { visit: Some(&visit), ..self };
         let has_passed = !self.has_failures() || self.open_attempt()?.points.of(at.part).survives;
         Some(CheckedDrafts {

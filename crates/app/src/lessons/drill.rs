@@ -32,13 +32,13 @@ pub(crate) struct DrillHandler<'a> {
 }
 
 impl DrillHandler<'_> {
-    pub(crate) fn update(&mut self, step: DrillMessage) {
-        match (step, &mut *self.practice) {
-            (DrillMessage::Begin(topic), before) => {
+    pub(crate) fn update(&mut self, msg: DrillMessage) {
+        match (msg, &mut *self.practice) {
+            (DrillMessage::Begin(topic), previous) => {
                 // Changing the topic keeps the score.
-                let (answered, right) = before
+                let (answered, right) = previous
                     .as_ref()
-                    .map_or((0, 0), |before| (before.answered_count, before.right_count));
+                    .map_or((0, 0), |previous| (previous.answered_count, previous.right_count));
                 self.next_drill(topic, answered, right);
             }
             (DrillMessage::Answer(answer), Some(practice)) if practice.answer.is_none() => {
@@ -57,10 +57,10 @@ impl DrillHandler<'_> {
 
     fn next_drill(&mut self, topic: Option<Topic>, answered_count: u32, right_count: u32) {
         *self.question_count += 1;
-        let of = topic.unwrap_or(Topic::ALL[answered_count as usize % Topic::ALL.len()]);
+        let question_topic = topic.unwrap_or(Topic::ALL[answered_count as usize % Topic::ALL.len()]);
         // The seed includes the date, so that each visit gets different questions.
         let seed = Seed(self.date.wrapping_mul(1000).wrapping_add(*self.question_count));
-        let drill = (self.question)(of, seed);
+        let drill = (self.question)(question_topic, seed);
         *self.practice = Some(Practice { topic, drill, answer: None, answered_count, right_count });
     }
 }

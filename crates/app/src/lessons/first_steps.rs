@@ -88,19 +88,19 @@ pub enum TourProgress {
 const RECENT_LINES: usize = 64;
 
 impl TourState {
-    pub(crate) fn restore(kept: &BrowserState) -> TourState {
+    pub(crate) fn restore(browser: &BrowserState) -> TourState {
         TourState {
-            is_dismissed: kept.local_storage.contains_key(STORAGE_KEY),
+            is_dismissed: browser.local_storage.contains_key(STORAGE_KEY),
             ..TourState::default()
         }
     }
 
     /// Shows or closes the tour. Only the first tour stays closed at the next visit.
-    pub(crate) fn show(&mut self, shown: bool, is_first_tour: bool, effects: &mut Effects) {
-        (self.is_shown, self.finished_in_run) = (shown, None);
-        if shown && std::mem::take(&mut self.is_dismissed) {
+    pub(crate) fn show(&mut self, is_shown: bool, is_first_tour: bool, effects: &mut Effects) {
+        (self.is_shown, self.finished_in_run) = (is_shown, None);
+        if is_shown && std::mem::take(&mut self.is_dismissed) {
             effects.push(Effect::RemovePreference(STORAGE_KEY.into()));
-        } else if !shown && is_first_tour {
+        } else if !is_shown && is_first_tour {
             self.dismiss_first_tour(effects);
         }
     }
@@ -147,8 +147,8 @@ impl TourStep {
         if let Some(story) = stories.iter().find(|it| has_keys && is_tour_failure(run, it)) {
             return TourStep::after_failure(run, story, &stories);
         }
-        let service = run.world().availability();
-        if service.served() != u32::from(Slot::COUNT) {
+        let availability = run.world().availability();
+        if availability.served() != u32::from(Slot::COUNT) {
             return None;
         }
         let masters = replicated_masters(run);
@@ -157,13 +157,13 @@ impl TourStep {
             return masters.into_iter().find(holds_keys).map(TourStep::Kill);
         }
         let step = if is_adding_keys(run.world()) { TourStep::Adding } else { TourStep::AddKeys };
-        service.owners().iter().all(|owner| masters.contains(owner)).then_some(step)
+        availability.owners().iter().all(|owner| masters.contains(owner)).then_some(step)
     }
 
     /// The step after a failure. `None` if the cluster cannot recover by itself, or the user has moved on to another
     /// experiment.
-    fn after_failure(run: &Run, story: &Story, all: &[Story]) -> Option<TourStep> {
-        if all.iter().any(|it| matches!(it.outcome, StoryOutcome::Stuck { .. })) {
+    fn after_failure(run: &Run, story: &Story, stories: &[Story]) -> Option<TourStep> {
+        if stories.iter().any(|it| matches!(it.outcome, StoryOutcome::Stuck { .. })) {
             return None;
         }
         let (StoryOutcome::TookOver { by, .. }, Some(end)) = (&story.outcome, story.settled_at())
@@ -171,7 +171,7 @@ impl TourStep {
             return Some(TourStep::Watch(story.node));
         };
         let operations = run.operations().all().map(|(_, it)| it.started_at());
-        let mut starts = all.iter().map(|it| it.began).chain(operations);
+        let mut starts = stories.iter().map(|it| it.began).chain(operations);
         if starts.any(|at| end < at && at <= run.world().now()) {
             return None;
         }
@@ -179,7 +179,7 @@ impl TourStep {
             return Some(TourStep::Done { master: story.node, successor: *by });
         }
         let is_down = story.cluster_outage.is_some_and(|it| it.to.is_none());
-        (is_down || all.iter().any(|it| !it.is_resolved())).then_some(TourStep::Watch(story.node))
+        (is_down || stories.iter().any(|it| !it.is_resolved())).then_some(TourStep::Watch(story.node))
     }
 }
 
@@ -195,7 +195,7 @@ fn is_tour_failure(run: &Run, story: &Story) -> bool {
 fn was_written_by(run: &Run, moment: Time) -> bool {
     let history = run.world().history();
     let workloads = until(run.index().key_workloads(), run.log().len());
-    workloads.first().is_some_and(|&place| run.log()[place].at <= moment)
+    workloads.first().is_some_and(|&log_index| run.log()[log_index].at <= moment)
         || 0 < history.dropped()
         || history
             .operations()
@@ -216,10 +216,10 @@ fn replicated_masters(run: &Run) -> BTreeSet<ContainerIx> {
 
 /// A key in this master's slots, the last typed one if possible; failing that, any key.
 fn key_of(run: &Run, master: ContainerIx) -> Option<String> {
-    let service = run.world().availability();
-    let is_own = |slot: Slot| service.of(slot).owner == Some(master);
-    last_written_key(run).filter(|key| is_own(Slot::of(key.as_bytes()))).or_else(|| {
-        let (slot, _) = run.key_census().slots().min_by_key(|(slot, _)| !is_own(*slot))?;
+    let availability = run.world().availability();
+    let is_owned_by_master = |slot: Slot| availability.of(slot).owner == Some(master);
+    last_written_key(run).filter(|key| is_owned_by_master(Slot::of(key.as_bytes()))).or_else(|| {
+        let (slot, _) = run.key_census().slots().min_by_key(|(slot, _)| !is_owned_by_master(*slot))?;
         Some(String::from_utf8_lossy(&run.list_keys(slot, slot, 1).first()?.name).into_owned())
     })
 }
@@ -228,14 +228,14 @@ fn key_of(run: &Run, master: ContainerIx) -> Option<String> {
 pub(crate) fn last_written_key(run: &Run) -> Option<String> {
     let typed = until(run.index().typed(), run.log().len());
     let mut operations = run.world().history().operations().rev().peekable();
-    typed.iter().rev().take(RECENT_LINES).find_map(|&place| {
+    typed.iter().rev().take(RECENT_LINES).find_map(|&log_index| {
         let of_line =
-            std::iter::from_fn(|| operations.next_if(|it| run.log()[place].id <= it.after));
+            std::iter::from_fn(|| operations.next_if(|it| run.log()[log_index].id <= it.after));
         // If a line writes several keys, use the first.
         let write = of_line.filter(|it| is_typed(it) && 0 < it.times_applied()).last()?;
         let key = write.keys().into_iter().next()?;
-        let is_there = run.world().nodes().any(|(_, node)| node.keyspace().get(&key).is_some());
-        String::from_utf8(key.into()).ok().filter(|_| is_there)
+        let exists = run.world().nodes().any(|(_, node)| node.keyspace().get(&key).is_some());
+        String::from_utf8(key.into()).ok().filter(|_| exists)
     })
 }
 
@@ -250,6 +250,6 @@ fn was_read(run: &Run, key: &str, successor: ContainerIx) -> bool {
     reads.any(|read| {
         read.node() == Some(successor)
             && (read.outcome == Outcome::Acknowledged || read.error_code() == Some("WRONGTYPE"))
-            && read.keys().iter().any(|own| own == key)
+            && read.keys().iter().any(|read_key| read_key == key)
     })
 }

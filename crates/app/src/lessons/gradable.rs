@@ -12,7 +12,7 @@ impl LessonState<'_> {
     /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.
     pub(crate) fn current_work(self) -> Option<Result<PartWork, PartError>> {
         let at = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working)?;
-        self.open_attempt().filter(|given| !given.has_solved(at.part) || self.is_scored())?;
+        self.open_attempt().filter(|attempt| !attempt.has_solved(at.part) || self.is_scored())?;
         Some(recorded_work(self.run.as_ref()?, at))
     }
 }
@@ -34,11 +34,11 @@ pub(super) fn recorded_work(run: &Run, at: &ActiveLesson) -> Result<PartWork, Pa
     let now = run.world().now();
     let begin = at.part_start().filter(|begin| !at.is_rebooted && begin.at <= now);
     let begin = begin.ok_or(PartError::NotReplayable)?;
-    let acts = run.played_actions_since(&begin.mark, begin.at).ok_or(PartError::NotReplayable)?;
-    let acts = acts.iter().map(|(time, action)| (time.micros_since(begin.at), action.clone()));
+    let played = run.played_actions_since(&begin.mark, begin.at).ok_or(PartError::NotReplayable)?;
+    let played = played.iter().map(|(time, action)| (time.micros_since(begin.at), action.clone()));
     let work = PartWork {
         part: at.part,
-        actions: acts.collect(),
+        actions: played.collect(),
         at: now.micros_since(begin.at),
         ..PartWork::default()
     };

@@ -67,16 +67,16 @@ impl LessonHandler<'_> {
         self.lessons.reinstantiate();
     }
 
-    pub(crate) fn set_stage(&mut self, stage: PartPhase) {
+    pub(crate) fn set_stage(&mut self, phase: PartPhase) {
         if let Some(at) = &mut self.lessons.active {
-            at.phase = stage;
+            at.phase = phase;
         }
     }
 
     /// Makes the moment at the cursor the beginning of a part.
     pub(crate) fn begin_part(&mut self, lesson: &Lesson, part: usize) -> Option<PartPhase> {
-        if let Some(given) = self.attempt_mut() {
-            given.part = part;
+        if let Some(attempt) = self.attempt_mut() {
+            attempt.part = part;
         }
         if let Some((presented, visit)) = self.lessons.presented_mut().zip(self.visit.as_mut()) {
             (*presented, visit.presented_part) = (Presented::default(), Some(part));
@@ -87,7 +87,7 @@ impl LessonHandler<'_> {
         let events_before = run.world().events_handled();
         let questions = lesson.questions(part).iter();
         let expected: Vec<_> = questions
-            .map(|it| it.expected(with_check_context(run, begin, |seen| it.value.value(seen))))
+            .map(|it| it.expected(with_check_context(run, begin, |context| it.value.value(context))))
             .collect();
         let servers = server_names(run, begin, &expected);
         if !self.lessons.is_headless {
@@ -119,20 +119,20 @@ impl LessonHandler<'_> {
     /// Evaluates the part's checks if the run has changed, and records a solution.
     pub(crate) fn check_work(&mut self) {
         let (Some(run), Some(at)) = (&self.cx.run, &self.lessons.active) else { return };
-        let now =
+        let run_state =
             (run.timeline().current_branch(), run.log().len(), run.timeline().availability().len());
         // Check again while a call is waiting: it logs nothing, but the application's downtime grows.
-        if at.checked_at == now && run.world().applications().all(|it| it.waiting.is_none()) {
+        if at.checked_at == run_state && run.world().applications().all(|it| it.waiting.is_none()) {
             return;
         }
-        let is_spoilt = self.lesson_state().took_too_long().unwrap_or(false);
+        let is_timed_out = self.lesson_state().took_too_long().unwrap_or(false);
         // The end of a slot migration logs nothing either, so keep checking until then.
         let is_final = !self.lesson_state().is_between_slots();
         let Some(at) = &mut self.lessons.active else { return };
         if is_final {
-            at.checked_at = now;
+            at.checked_at = run_state;
         }
-        if !std::mem::replace(&mut at.has_timed_out, is_spoilt) && is_spoilt {
+        if !std::mem::replace(&mut at.has_timed_out, is_timed_out) && is_timed_out {
             self.cx.effects.push(Effect::ScrollToTop("checks"));
         }
         self.evaluate();

@@ -19,15 +19,15 @@ impl Lessons {
     pub(crate) fn instantiate(
         &self,
         id: &str,
-        given: Option<&StudentAttempt>,
+        attempt: Option<&StudentAttempt>,
         is_presented: bool,
     ) -> Option<Result<(Lesson, Option<ValueSource>), LessonError>> {
         let template = self.named(id)?;
         if !template.is_individual() {
             return Some(Ok((template.clone(), None)));
         }
-        let (name, variant) = match (given, self.progress.of(id)) {
-            (Some(given), _) => (given.hand_in.name.clone(), given.log.value_seed()),
+        let (name, variant) = match (attempt, self.progress.of(id)) {
+            (Some(attempt), _) => (attempt.hand_in.name.clone(), attempt.log.value_seed()),
             (None, Some(progress)) if !is_presented => (progress.date.to_string(), SAMPLE.1.into()),
             (None, _) => (SAMPLE.0.into(), SAMPLE.1.into()),
         };

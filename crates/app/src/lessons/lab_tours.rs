@@ -62,9 +62,9 @@ pub struct Tour {
     pub done_count: usize,
 }
 
-/// Returns the tour of the built-in lab named `ready`, if it has one.
-pub(crate) fn of(run: &Run, ready: &str, editor: &Editor) -> Option<Tour> {
-    let &(lab, goals) = TOURS.iter().find(|(lab, _)| *lab == ready)?;
+/// Returns the tour of the built-in lab named `lab_name`, if it has one.
+pub(crate) fn of(run: &Run, lab_name: &str, editor: &Editor) -> Option<Tour> {
+    let &(lab, goals) = TOURS.iter().find(|(lab, _)| *lab == lab_name)?;
     let failures = RunFailures::of(run);
     let done = goals.iter().rposition(|goal| goal.is_reached(&failures, editor));
     Some(Tour { lab, goals, done_count: done.map_or(0, |last| last + 1) })
@@ -81,33 +81,33 @@ impl Goal {
         let run = failures.run;
         match self {
             Goal::LoseMachine => {
-                failures.stories.iter().any(|own| failures.was_machine_down(own, own.began))
+                failures.stories.iter().any(|story| failures.was_machine_down(story, story.began))
             }
-            Goal::TakeOver => failures.stories.iter().any(|own| match own.outcome {
-                StoryOutcome::TookOver { at, .. } => failures.was_machine_down(own, at),
+            Goal::TakeOver => failures.stories.iter().any(|story| match story.outcome {
+                StoryOutcome::TookOver { at, .. } => failures.was_machine_down(story, at),
                 _ => false,
             }),
             Goal::LoseMajority => {
-                failures.stories.iter().any(|own| own.had_outcome(is_without_majority))
+                failures.stories.iter().any(|story| story.had_outcome(is_without_majority))
             }
             Goal::QueryNode => typed_lines(run).any(is_topology_query),
             Goal::PublishBusPorts => {
-                let reading = editor.parsed();
-                let closed = [DiagnosticCode::BusPortClosed, DiagnosticCode::BusPortNotPublished];
-                reading.spec.is_some()
-                    && !reading.diagnostics.iter().any(|own| closed.contains(&own.code))
+                let project = editor.parsed();
+                let bus_port_codes = [DiagnosticCode::BusPortClosed, DiagnosticCode::BusPortNotPublished];
+                project.spec.is_some()
+                    && !project.diagnostics.iter().any(|story| bus_port_codes.contains(&story.code))
             }
             Goal::Join | Goal::AcceptPlan => run
                 .timeline()
                 .availability()
                 .iter()
-                .any(|(_, service)| service.served() == u32::from(Slot::COUNT)),
+                .any(|(_, availability)| availability.served() == u32::from(Slot::COUNT)),
             Goal::ShowPlan => was_plan_prompted(run),
             Goal::Write => last_written_key(run).is_some(),
             Goal::LoseMaster => failures.master_failures().next().is_some(),
-            Goal::AllRefuse => failures.master_failures().any(|own| own.cluster_outage.is_some()),
+            Goal::AllRefuse => failures.master_failures().any(|story| story.cluster_outage.is_some()),
             Goal::ServeOtherSlots => {
-                failures.master_failures().any(|own| served_other_slots(run, own))
+                failures.master_failures().any(|story| served_other_slots(run, story))
             }
         }
     }
@@ -119,23 +119,23 @@ impl RunFailures<'_> {
         let stories = run.stories().all().filter_map(|story| story.until(now));
         RunFailures {
             run,
-            stories: stories.filter(|own| own.fault != Fault::ManualFailover).collect(),
+            stories: stories.filter(|failure| failure.fault != Fault::ManualFailover).collect(),
         }
     }
     /// The failures of masters.
     fn master_failures(&self) -> impl Iterator<Item = &Story> {
-        self.stories.iter().filter(|own| !own.slots.is_empty())
+        self.stories.iter().filter(|story| !story.slots.is_empty())
     }
     /// Whether all servers on the failed node's machine, among them a master, were down at `at`.
-    fn was_machine_down(&self, own: &Story, at: Time) -> bool {
-        let machine = self.run.servers_on_same_host(own.node);
+    fn was_machine_down(&self, story: &Story, at: Time) -> bool {
+        let machine = self.run.servers_on_same_host(story.node);
         1 < machine.len()
             && self.master_failures().any(|other| machine.contains(&other.node))
             && machine.iter().all(|&ix| self.was_down_at(ix, at))
     }
     fn was_down_at(&self, ix: ContainerIx, at: Time) -> bool {
-        self.stories.iter().filter(|own| own.node == ix && own.began <= at).any(|own| {
-            !own.chapters.iter().any(|part| part.kind == ChapterKind::Returned && part.at <= at)
+        self.stories.iter().filter(|story| story.node == ix && story.began <= at).any(|story| {
+            !story.chapters.iter().any(|chapter| chapter.kind == ChapterKind::Returned && chapter.at <= at)
         })
     }
 }
@@ -146,18 +146,18 @@ fn is_without_majority(outcome: &StoryOutcome) -> bool {
 
 /// Whether the other masters served their own slots while this one was marked FAIL. Nodes that require full coverage
 /// also do so briefly, until they learn of the failure, which does not count.
-fn served_other_slots(run: &Run, own: &Story) -> bool {
-    let Some(agreed) = own.first_chapter(|kind| kind == ChapterKind::MarkedFail) else {
+fn served_other_slots(run: &Run, story: &Story) -> bool {
+    let Some(marked_fail) = story.first_chapter(|kind| kind == ChapterKind::MarkedFail) else {
         return false;
     };
-    let content = run.world().nodes().any(|(_, node)| !node.config().require_full_coverage);
-    let is_gap = |service: &SlotAvailability| {
-        own.slots.iter().any(|(first, _)| service.of(*first).status != SlotStatus::Served)
-            && 0 < service.served()
+    let allows_gaps = run.world().nodes().any(|(_, node)| !node.config().require_full_coverage);
+    let is_gap = |availability: &SlotAvailability| {
+        story.slots.iter().any(|(first, _)| availability.of(*first).status != SlotStatus::Served)
+            && 0 < availability.served()
     };
-    let services = run.timeline().availability();
-    let since = services.partition_point(|(at, _)| *at <= agreed.at).saturating_sub(1);
-    content && services[since..].iter().any(|(_, service)| is_gap(service))
+    let history = run.timeline().availability();
+    let since = history.partition_point(|(at, _)| *at <= marked_fail.at).saturating_sub(1);
+    allows_gaps && history[since..].iter().any(|(_, availability)| is_gap(availability))
 }
 
 /// The learner's last key, and the master that has its slot.
@@ -170,8 +170,8 @@ pub fn key(run: &Run) -> Option<(String, Option<ContainerIx>)> {
 /// The lines that the learner typed, to a node or to a shell.
 fn typed_lines(run: &Run) -> impl Iterator<Item = &str> {
     let log = run.log();
-    let places = until(run.index().typed(), log.len()).iter();
-    places.filter_map(|&place| match &log[place].kind {
+    let log_indices = until(run.index().typed(), log.len()).iter();
+    log_indices.filter_map(|&log_index| match &log[log_index].kind {
         EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) => {
             Some(line.as_str())
         }
@@ -184,7 +184,7 @@ fn is_topology_query(line: &str) -> bool {
         [("cluster", &["nodes", "info", "slots", "shards"]), ("--cluster", &["check", "info"])];
     let words: Vec<String> = line.split_whitespace().map(str::to_lowercase).collect();
     words.windows(2).any(|pair| {
-        WAYS.iter().any(|(first, then)| pair[0] == *first && then.contains(&pair[1].as_str()))
+        WAYS.iter().any(|(first, subcommands)| pair[0] == *first && subcommands.contains(&pair[1].as_str()))
     })
 }
 
@@ -192,7 +192,7 @@ fn is_topology_query(line: &str) -> bool {
 fn was_plan_prompted(run: &Run) -> bool {
     const QUESTION: &str = "Can I set the above configuration?";
     let log = run.log();
-    until(run.index().terminals(), log.len()).iter().any(|&place| match &log[place].kind {
+    until(run.index().terminals(), log.len()).iter().any(|&log_index| match &log[log_index].kind {
         EntryKind::Output(output) => String::from_utf8_lossy(&output.bytes).contains(QUESTION),
         _ => false,
     })

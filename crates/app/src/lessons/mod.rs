@@ -303,10 +303,10 @@ impl Lessons {
     }
 
     /// Restores the student's name, the assignment and the last presentation from the browser's storage.
-    pub(crate) fn restore(&mut self, kept: &BrowserState) {
-        self.student = kept.local_storage.get("student").cloned().unwrap_or_default();
-        self.assignment = assignment::OpenAssignment::restore(kept);
-        self.last_presentation = SavedPresentation::restore(kept);
+    pub(crate) fn restore(&mut self, browser: &BrowserState) {
+        self.student = browser.local_storage.get("student").cloned().unwrap_or_default();
+        self.assignment = assignment::OpenAssignment::restore(browser);
+        self.last_presentation = SavedPresentation::restore(browser);
     }
     /// The lessons, in order. Empty until they are loaded.
     pub fn library(&self) -> &[Lesson] {
@@ -361,7 +361,7 @@ impl ActiveLesson {
 }
 
 impl ActiveLesson {
-    /// Creates the state for the first part of a lesson, in the run `life` of this lab.
+    /// Creates the state for the first part of a lesson, in the run `run_instance_id` of this lab.
     pub(crate) fn new(
         id: &str,
         lab: LabId,
@@ -403,11 +403,11 @@ impl ActiveLesson {
     }
 }
 
-/// Calls `look` with the run as a lesson's checks see it: the world at the cursor and the log since `begin`.
+/// Calls `inspect` with the run as a lesson's checks see it: the world at the cursor and the log since `begin`.
 pub(crate) fn with_check_context<T>(
     run: &Run,
     begin: PartStart,
-    look: impl FnOnce(&CheckContext<'_>) -> T,
+    inspect: impl FnOnce(&CheckContext<'_>) -> T,
 ) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
     let log = run.log();
@@ -419,7 +419,7 @@ pub(crate) fn with_check_context<T>(
         None => run.world().clone(),
     };
     survival::attach(&mut world, hosts, run.survival.clone());
-    look(&CheckContext {
+    inspect(&CheckContext {
         world: &world,
         log: &log[begin.log_len.min(log.len())..],
         service_history: run.timeline().availability(),

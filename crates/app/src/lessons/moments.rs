@@ -21,67 +21,67 @@ pub(crate) enum RunMoment {
 }
 
 /// Returns the moments of a prediction's run in chronological order.
-pub(crate) fn of(state: LessonState<'_>, seeing: &PredictionRun) -> Vec<(Time, RunMoment)> {
+pub(crate) fn of(state: LessonState<'_>, prediction: &PredictionRun) -> Vec<(Time, RunMoment)> {
     let (Some(run), Some(begin)) =
         (state.run, state.lessons.active.as_ref().and_then(|at| at.part_start()))
     else {
         return Vec::new();
     };
-    let within = |at: Time| begin.at < at && at <= seeing.end;
-    let mut found = Vec::new();
-    let stories = run.stories_of(seeing.branch_id()).filter(|_| !state.lessons.hides_replicas());
+    let is_within = |at: Time| begin.at < at && at <= prediction.end;
+    let mut moments = Vec::new();
+    let stories = run.stories_of(prediction.branch_id()).filter(|_| !state.lessons.hides_replicas());
     for story in stories.into_iter().flat_map(|all| all.all()) {
-        let Some(story) = story.until(seeing.end).filter(|it| within(it.began)).map(Rc::new) else {
+        let Some(story) = story.until(prediction.end).filter(|it| is_within(it.began)).map(Rc::new) else {
             continue;
         };
         for (index, chapter) in story.chapters.iter().enumerate() {
             let is_vote = matches!(chapter.kind, ChapterKind::Vote | ChapterKind::VoteDenied(_));
-            if !is_vote && within(chapter.at) {
-                found.push((chapter.at, RunMoment::Chapter(story.clone(), index)));
+            if !is_vote && is_within(chapter.at) {
+                moments.push((chapter.at, RunMoment::Chapter(story.clone(), index)));
             }
         }
     }
-    found.extend(
-        typed_commands(run, seeing, within)
+    moments.extend(
+        typed_commands(run, prediction, is_within)
             .into_iter()
             .map(|(at, text)| (at, RunMoment::Command(text))),
     );
-    found.arrange_by(|(at, _)| *at);
-    found
+    moments.arrange_by(|(at, _)| *at);
+    moments
 }
 
 /// The typed lines, each with the beginning of its reply.
 fn typed_commands(
     run: &Run,
-    seeing: &PredictionRun,
-    within: impl Fn(Time) -> bool,
+    prediction: &PredictionRun,
+    is_within: impl Fn(Time) -> bool,
 ) -> Vec<(Time, String)> {
-    let log = run.timeline().log_of(seeing.branch_id());
-    let mut found: Vec<(Time, String)> = Vec::new();
-    let mut waits = false;
-    for entry in log.iter().filter(|entry| within(entry.at)) {
+    let log = run.timeline().log_of(prediction.branch_id());
+    let mut commands: Vec<(Time, String)> = Vec::new();
+    let mut has_command = false;
+    for entry in log.iter().filter(|entry| is_within(entry.at)) {
         match (&entry.kind, entry.source) {
             (EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }), _) => {
-                waits = true;
-                found.push((entry.at, line.clone()));
+                has_command = true;
+                commands.push((entry.at, line.clone()));
             }
-            (EntryKind::Output(output), EntrySource::Client(_)) if waits => {
-                let Some((at, said)) = found.last_mut() else { continue };
+            (EntryKind::Output(output), EntrySource::Client(_)) if has_command => {
+                let Some((at, transcript)) = commands.last_mut() else { continue };
                 let text = String::from_utf8_lossy(&output.bytes);
                 // Skip blank lines and the prompt.
-                let description = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
-                for line in text.lines().filter(description) {
+                let is_reply_line = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
+                for line in text.lines().filter(is_reply_line) {
                     // Use the time of the command's last output, when its effect is visible.
                     *at = entry.at;
-                    match said.lines().count() {
-                        ..=MAX_REPLY_LINES => *said = format!("{said}\n{line}"),
-                        _ if said.ends_with('…') => {}
-                        _ => said.push_str(" …"),
+                    match transcript.lines().count() {
+                        ..=MAX_REPLY_LINES => *transcript = format!("{transcript}\n{line}"),
+                        _ if transcript.ends_with('…') => {}
+                        _ => transcript.push_str(" …"),
                     }
                 }
             }
             _ => {}
         }
     }
-    found
+    commands
 }

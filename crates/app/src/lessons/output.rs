@@ -23,9 +23,9 @@ pub(crate) fn matching_lines(run: &Run, words: &[String]) -> Vec<String> {
             text += &String::from_utf8_lossy(&output.bytes);
         }
     }
-    let is_meant = |line: &&str| words.iter().any(|word| line.contains(word.as_str()));
+    let has_word = |line: &&str| words.iter().any(|word| line.contains(word.as_str()));
     let mut lines: Vec<String> = Vec::new();
-    for line in text.lines().filter(is_meant).map(strip_ansi) {
+    for line in text.lines().filter(has_word).map(strip_ansi) {
         if !lines.contains(&line) {
             lines.push(line);
         }
@@ -39,17 +39,17 @@ pub(crate) fn matching_lines(run: &Run, words: &[String]) -> Vec<String> {
 
 /// Removes ANSI colour codes from a line.
 fn strip_ansi(line: &str) -> String {
-    let mut said = String::new();
-    let mut inside = false;
+    let mut plain = String::new();
+    let mut is_in_escape = false;
     for letter in line.chars() {
         match letter {
-            '\u{1b}' => inside = true,
-            'm' if inside => inside = false,
-            _ if inside => {}
-            _ => said.push(letter),
+            '\u{1b}' => is_in_escape = true,
+            'm' if is_in_escape => is_in_escape = false,
+            _ if is_in_escape => {}
+            _ => plain.push(letter),
         }
     }
-    said
+    plain
 }
 
 /// The values in a part's explanation, by the text in their braces. An unknown value is `None`.
@@ -61,19 +61,20 @@ impl LessonState<'_> {
         interpolate_with(lang, sentence, |source| self.evaluate(when, source))
     }
 
-    /// Like `filled`, but uses the values that were frozen when the part was finished.
+    /// Like `interpolate`, but uses the values that were frozen when the part was finished.
     pub(crate) fn interpolate_result(self, lang: Lang, when: ValuesAt, sentence: &str) -> String {
-        let kept =
+        let frozen_value =
             |source: &str| self.lessons.active.as_ref()?.result.as_ref()?.get(source).cloned();
         interpolate_with(lang, sentence, |source| {
-            kept(source).or_else(|| self.evaluate(when, source))
+            frozen_value(source).or_else(|| self.evaluate(when, source))
         })
     }
 
+    /// The value of an expression. `None` if it cannot be evaluated, and `Some(None)` if its value is unknown.
     fn evaluate(self, when: ValuesAt, source: &str) -> Option<Option<CheckValue>> {
-        let value = Expression::read_value(source, 0).ok()?;
-        self.with_check_context_at(when, |seen| {
-            (!value.is_unknown(seen)).then(|| value.value(seen))
+        let expression = Expression::read_value(source, 0).ok()?;
+        self.with_check_context_at(when, |context| {
+            (!expression.is_unknown(context)).then(|| expression.value(context))
         })
     }
 

@@ -16,22 +16,22 @@ const UNAIDED_SECONDS: [u64; 8] = [0, 1, 2, 4, 8, 16, 32, 64];
 const MAX_UNAIDED_EVENTS: u64 = 200_000;
 
 /// Whether each goal holds, followed by the same for each condition.
-fn goals_reached(part: &Part, seen: &CheckContext<'_>, survives: bool) -> Vec<bool> {
+fn goals_reached(part: &Part, context: &CheckContext<'_>, survives: bool) -> Vec<bool> {
     let Task::Exercise(exercise) = &part.task else { return Vec::new() };
-    let goals = exercise.goals.iter().map(|(_, check)| check.holds(seen));
-    goals.chain(part.conditions().map(|it| it.holds(seen, survives))).collect()
+    let goals = exercise.goals.iter().map(|(_, check)| check.holds(context));
+    goals.chain(part.conditions().map(|it| it.holds(context, survives))).collect()
 }
 
 /// Whether each goal and condition holds without any action, at the start of the part or after merely waiting.
 fn goals_reached_unaided(part: &Part, run: &Run, begin: PartStart) -> Vec<bool> {
-    let (mut run, mut events) = (run.duplicate(), MAX_UNAIDED_EVENTS);
+    let (mut run, mut event_budget) = (run.duplicate(), MAX_UNAIDED_EVENTS);
     run.rewind_to_mark(&begin.mark);
     run.refresh_derived_state();
-    let at_each = UNAIDED_SECONDS.into_iter().map(|seconds| {
-        run.timeline.advance_towards(begin.at.plus_micros(seconds * 1_000_000), &mut events);
-        with_check_context(&run, begin, |seen| goals_reached(part, seen, false))
+    let samples = UNAIDED_SECONDS.into_iter().map(|seconds| {
+        run.timeline.advance_towards(begin.at.plus_micros(seconds * 1_000_000), &mut event_budget);
+        with_check_context(&run, begin, |context| goals_reached(part, context, false))
     });
-    at_each.reduce(|a, b| a.iter().zip(b).map(|(a, b)| *a || b).collect()).unwrap_or_default()
+    samples.reduce(|a, b| a.iter().zip(b).map(|(a, b)| *a || b).collect()).unwrap_or_default()
 }
 
 impl AttemptPoints {
@@ -46,9 +46,9 @@ impl AttemptPoints {
     ) -> PartPoints {
         let part = &lesson.parts[index];
         let Task::Exercise(exercise) = &part.task else { return known };
-        let (holds, breaks_rule) = with_check_context(run, begin, |seen| {
-            let breaks_rule = exercise.rules.iter().any(|(_, check)| !check.holds(seen));
-            (goals_reached(part, seen, known.survives), breaks_rule)
+        let (holds, breaks_rule) = with_check_context(run, begin, |context| {
+            let breaks_rule = exercise.rules.iter().any(|(_, check)| !check.holds(context));
+            (goals_reached(part, context, known.survives), breaks_rule)
         });
         let (goals, conditions) = holds.split_at(exercise.goals.len());
         let is_complete = !holds.contains(&false);
@@ -80,9 +80,9 @@ impl StudentAttempt {
 impl LessonState<'_> {
     /// Whether the open part's goals can still earn points.
     pub(crate) fn has_open_goals(self) -> bool {
-        let given = self.open_attempt().filter(|it| it.log.has_points);
-        let open = given.zip(self.lessons.active.as_ref()).zip(self.part());
-        open.is_some_and(|((given, at), part)| given.points.of(at.part).goals < part.goal_points())
+        let attempt = self.open_attempt().filter(|it| it.log.has_points);
+        let open = attempt.zip(self.lessons.active.as_ref()).zip(self.part());
+        open.is_some_and(|((attempt, at), part)| attempt.points.of(at.part).goals < part.goal_points())
     }
 }
 
@@ -123,16 +123,16 @@ impl LessonHandler<'_> {
         let answers = self.lesson_state().questions().iter().filter(|it| it.is_right).count();
         let (lesson, at) =
             self.lessons.open_lesson().filter(|it| it.1.phase == PartPhase::Working)?;
-        let given =
+        let attempt =
             self.visit.as_mut()?.attempt.as_deref_mut().filter(|it| !it.has_solved(at.part))?;
-        let saved = PartPoints { answers, ..given.points.of(at.part) };
+        let saved = PartPoints { answers, ..attempt.points.of(at.part) };
         let Some(work) = work else { return Some((at.part, saved, false)) };
-        let earlier = given.hand_in.parts.iter().find(|it| it.part == at.part);
-        let continues = !given.log.omitted.actions.contains(&at.part)
+        let earlier = attempt.hand_in.parts.iter().find(|it| it.part == at.part);
+        let continues = !attempt.log.omitted.actions.contains(&at.part)
             && earlier.is_none_or(|it| work.actions.starts_with(&it.actions) && it.at <= work.at);
         let survives = saved.survives && earlier.is_some_and(|it| it.actions == work.actions);
         let (run, known) = (self.cx.run.as_ref()?, PartPoints { survives, ..saved });
-        let current = given.points.assess((lesson, at.part), run, at.part_start()?, known);
+        let current = attempt.points.assess((lesson, at.part), run, at.part_start()?, known);
         let is_current = continues || saved.goals <= current.goals;
         Some((at.part, if is_current { current } else { saved }, is_current))
     }

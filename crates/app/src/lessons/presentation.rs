@@ -57,7 +57,7 @@ impl Presentation {
     }
 
     /// Records the number of votes for a choice in the open round.
-    pub(crate) fn set_votes(&mut self, choice: usize, hands: u32) {
+    pub(crate) fn set_votes(&mut self, choice: usize, count: u32) {
         let (is_follow_up, round) = match self.saved.cursor {
             Cursor::Vote(round) => (false, round),
             Cursor::FollowUp(round) => (true, round),
@@ -66,7 +66,7 @@ impl Presentation {
         if round != Round::Discussion && self.is_at_step() {
             let ballot = Ballot { slide: self.saved.slide, is_follow_up, round, choice };
             self.saved.votes.retain(|it| it.0 != ballot);
-            self.saved.votes.push((ballot, hands.min(MAX_VOTES)));
+            self.saved.votes.push((ballot, count.min(MAX_VOTES)));
         }
     }
 
@@ -79,25 +79,25 @@ impl Presentation {
         let Some(timer) = self.saved.timers.get_mut(&slide) else {
             return;
         };
-        let new = Countdown::of_minutes(minutes);
-        let is_unused = new.left_ms(now_ms).abs_diff(timer.left_ms(now_ms)) < TIMER_GRACE_MS;
+        let fresh_timer = Countdown::of_minutes(minutes);
+        let is_unused = fresh_timer.left_ms(now_ms).abs_diff(timer.left_ms(now_ms)) < TIMER_GRACE_MS;
         *timer = if action == TimerAction::Leave && is_unused {
-            new
+            fresh_timer
         } else {
             timer.after(action, now_ms)
         };
     }
 
     fn first_votes(&self) -> BTreeMap<(usize, usize), u32> {
-        let mut all = BTreeMap::new();
-        for (ballot, hands) in
+        let mut votes = BTreeMap::new();
+        for (ballot, count) in
             self.saved.votes.iter().filter(|(it, _)| it.round == Round::First && !it.is_follow_up)
         {
             let slide =
                 self.deck.slides.get(ballot.slide).filter(|it| it.lesson == self.slide().lesson);
-            all.extend(slide.map(|it| ((it.part, ballot.choice), *hands)));
+            votes.extend(slide.map(|it| ((it.part, ballot.choice), *count)));
         }
-        all
+        votes
     }
 }
 
@@ -112,10 +112,10 @@ impl Lessons {
     }
 
     pub(crate) fn derive_votes(&mut self) {
-        if let Some(hands) = self.presentation.as_ref().map(|it| it.first_votes())
+        if let Some(votes) = self.presentation.as_ref().map(|it| it.first_votes())
             && let Some(presented) = self.presented_mut()
         {
-            presented.votes = hands;
+            presented.votes = votes;
         }
     }
 

@@ -33,8 +33,8 @@ pub struct LessonProgress {
 impl LessonProgress {
     /// The part at which to continue. After the end of the lesson, that is the first skipped exercise.
     pub(crate) fn next_part(&self) -> usize {
-        let left = self.unsolved.first().filter(|_| self.done && self.part == 0);
-        left.copied().unwrap_or(self.part)
+        let skipped = self.unsolved.first().filter(|_| self.done && self.part == 0);
+        skipped.copied().unwrap_or(self.part)
     }
 }
 
@@ -53,11 +53,11 @@ impl Progress {
             .0
             .iter()
             .filter(|(id, _)| matches!(ProgressKey::decode(id), ProgressKey::Lesson(_)));
-        lessons.max_by_key(|(_, done)| (!done.done, done.date)).map(|(id, _)| id.as_str())
+        lessons.max_by_key(|(_, progress)| (!progress.done, progress.date)).map(|(id, _)| id.as_str())
     }
     /// The unfinished lesson of the library, if that is what the learner worked on last.
     pub(crate) fn interrupted_lesson(&self) -> Option<(&str, &LessonProgress)> {
-        let (id, latest) = self.0.iter().max_by_key(|(_, own)| own.date)?;
+        let (id, latest) = self.0.iter().max_by_key(|(_, progress)| progress.date)?;
         let ProgressKey::Lesson(id) = ProgressKey::decode(id) else { return None };
         (!latest.done).then_some((id, latest))
     }
@@ -68,10 +68,10 @@ impl LessonState<'_> {
     pub(crate) fn has_skipped(self, part: usize) -> bool {
         let Some((lesson, at)) = self.lessons.open_lesson() else { return false };
         match self.open_attempt() {
-            Some(given) => tasks(lesson).any(|task| task == part) && !given.has_solved(part),
+            Some(attempt) => tasks(lesson).any(|task| task == part) && !attempt.has_solved(part),
             None if at.presented.is_some() => false,
             None => {
-                self.lessons.progress.of(&at.id).is_some_and(|own| own.unsolved.contains(&part))
+                self.lessons.progress.of(&at.id).is_some_and(|progress| progress.unsolved.contains(&part))
             }
         }
     }
@@ -94,8 +94,8 @@ impl LessonHandler<'_> {
     /// Saves a lesson as the one that the learner worked on last.
     pub(crate) fn touch_progress(&mut self, id: &str) {
         let date = self.lessons.saved_progress.next_date(self.date);
-        if let Some(known) = self.lessons.saved_progress.lessons.get_mut(id) {
-            known.date = date;
+        if let Some(saved) = self.lessons.saved_progress.lessons.get_mut(id) {
+            saved.date = date;
             self.persist_progress();
         }
     }
@@ -120,22 +120,22 @@ impl LessonHandler<'_> {
             return;
         };
         let (id, part_count) = (at.id.clone(), lesson.parts.len());
-        let mut known = self.lessons.progress.of(&id).cloned().unwrap_or_default();
+        let mut previous = self.lessons.progress.of(&id).cloned().unwrap_or_default();
         match at.phase {
             PartPhase::Working if at.part < part && !was_behind => {
-                _ = known.unsolved.insert(at.part)
+                _ = previous.unsolved.insert(at.part)
             }
-            stage if stage.is_finished() => _ = known.unsolved.remove(&at.part),
+            phase if phase.is_finished() => _ = previous.unsolved.remove(&at.part),
             _ => {}
         }
-        let done = LessonProgress {
+        let updated = LessonProgress {
             part: part % part_count,
             part_count,
-            done: known.done || part_count <= part,
-            unsolved: known.unsolved,
+            done: previous.done || part_count <= part,
+            unsolved: previous.unsolved,
             date: self.lessons.saved_progress.next_date(self.date),
         };
-        let saved = SavedLesson::new(&done, &lesson.part_names());
+        let saved = SavedLesson::new(&updated, &lesson.part_names());
         self.lessons.saved_progress.lessons.insert(id, saved);
         self.persist_progress();
     }

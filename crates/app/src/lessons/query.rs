@@ -31,39 +31,39 @@ impl<'a> LessonState<'a> {
         self.lessons.active.as_ref().is_some_and(|at| matches!(at.phase, PartPhase::Watching(_)))
     }
 
-    /// Calls `look` with the run at the cursor, as this part's checks see it.
+    /// Calls `inspect` with the run at the cursor, as this part's checks see it.
     pub(crate) fn with_check_context<T>(
         self,
-        look: impl FnOnce(&CheckContext<'_>) -> T,
+        inspect: impl FnOnce(&CheckContext<'_>) -> T,
     ) -> Option<T> {
         let (run, at) = (self.run.as_ref()?, self.lessons.active.as_ref()?);
-        Some(with_check_context(run, at.part_start()?, look))
+        Some(with_check_context(run, at.part_start()?, inspect))
     }
 
     /// Like `with_check_context`, but for the moment `when`, wherever the cursor is.
     pub(crate) fn with_check_context_at<T>(
         self,
         when: ValuesAt,
-        look: impl FnOnce(&CheckContext<'_>) -> T,
+        inspect: impl FnOnce(&CheckContext<'_>) -> T,
     ) -> Option<T> {
-        let seeing = match when {
-            ValuesAt::Now => return self.with_check_context(look),
+        let prediction = match when {
+            ValuesAt::Now => return self.with_check_context(inspect),
             ValuesAt::PartStart => {
-                return self.with_check_context(|seen| {
-                    look(&CheckContext { now: seen.since, log: &[], ..*seen })
+                return self.with_check_context(|context| {
+                    inspect(&CheckContext { now: context.since, log: &[], ..*context })
                 });
             }
-            ValuesAt::End(seeing) => seeing,
+            ValuesAt::End(prediction) => prediction,
         };
         let run = self.run.as_ref()?;
         let (log, service_history) =
-            (run.timeline().log_of(seeing.branch), run.timeline().availability_of(seeing.branch));
-        let end = log.partition_point(|entry| entry.at <= seeing.end);
-        self.with_check_context(|seen| {
-            let begin = (run.log().len() - seen.log.len()).min(end);
+            (run.timeline().log_of(prediction.branch), run.timeline().availability_of(prediction.branch));
+        let end = log.partition_point(|entry| entry.at <= prediction.end);
+        self.with_check_context(|context| {
+            let begin = (run.log().len() - context.log.len()).min(end);
             let log = &log[begin..end];
-            let world = &seen.world.with_history(run.timeline().history_of(seeing.branch));
-            look(&CheckContext { world, log, service_history, now: seeing.end, ..*seen })
+            let world = &context.world.with_history(run.timeline().history_of(prediction.branch));
+            inspect(&CheckContext { world, log, service_history, now: prediction.end, ..*context })
         })
     }
 
@@ -71,20 +71,21 @@ impl<'a> LessonState<'a> {
     pub(crate) fn checks(self) -> Option<(Vec<bool>, Vec<bool>)> {
         let (lesson, at) = self.lessons.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
-        self.with_check_context(|seen| {
-            let all = |list: &[(String, slotlab_what_if::checks::Expression)]| {
-                list.iter().map(|(_, ask)| ask.holds(seen)).collect()
+        self.with_check_context(|context| {
+            let evaluate_all = |list: &[(String, slotlab_what_if::checks::Expression)]| {
+                list.iter().map(|(_, check)| check.holds(context)).collect()
             };
-            (all(&exercise.goals), all(&exercise.rules))
+            (evaluate_all(&exercise.goals), evaluate_all(&exercise.rules))
         })
     }
 
+    /// Whether a goal or rule has exceeded its time limit. `None` if the open part is not an exercise.
     pub(super) fn took_too_long(self) -> Option<bool> {
         let (lesson, at) = self.lessons.open_lesson()?;
         let Task::Exercise(exercise) = &lesson.parts.get(at.part)?.task else { return None };
         let mut checks = exercise.goals.iter().chain(&exercise.rules);
-        self.with_check_context(|seen| {
-            checks.any(|(_, ask)| matches!(ask.failing_comparison(seen), Some((.., true))))
+        self.with_check_context(|context| {
+            checks.any(|(_, check)| matches!(check.failing_comparison(context), Some((.., true))))
         })
     }
 
@@ -92,7 +93,7 @@ impl<'a> LessonState<'a> {
     pub(crate) fn parts_passed(self) -> usize {
         let Some((lesson, at)) = self.lessons.open_lesson() else { return 0 };
         match self.open_attempt() {
-            Some(given) if given.was_at_end => lesson.parts.len(),
+            Some(attempt) if attempt.was_at_end => lesson.parts.len(),
             _ if at.presented.is_some() => at.part,
             _ => at.parts_passed.max(at.part),
         }

@@ -31,22 +31,22 @@ pub(crate) struct WorkRevision {
 impl LessonState<'_> {
     /// The revision of the work on the open exercise, if there is one.
     pub(crate) fn work_revision(self) -> Option<WorkRevision> {
-        let (given, at) = (self.open_attempt()?, self.lessons.active.as_ref()?);
+        let (attempt, at) = (self.open_attempt()?, self.lessons.active.as_ref()?);
         let timeline = self.run.as_ref()?.timeline();
         let assigned = self.lessons.assignment.iter().flat_map(|it| &it.exercises);
         Some(WorkRevision {
-            attempt: (given.hand_in.name.clone(), given.hand_in.exercise.clone()),
+            attempt: (attempt.hand_in.name.clone(), attempt.hand_in.exercise.clone()),
             part: at.part,
             hints: at.hints,
-            guesses: given.hand_in.guesses.len(),
-            answers: given.log.answers.len(),
+            guesses: attempt.hand_in.guesses.len(),
+            answers: attempt.log.answers.len(),
             assigned_answers: assigned
                 .flat_map(|it| &it.attempt)
                 .map(|it| it.log.answers.len())
                 .sum(),
-            solved: given.solved.len(),
-            points: given.points.of(at.part),
-            was_at_end: given.was_at_end,
+            solved: attempt.solved.len(),
+            points: attempt.points.of(at.part),
+            was_at_end: attempt.was_at_end,
             best_score: self.best_score(),
             actions: (timeline.current_branch(), timeline.actions().len()),
         })

@@ -74,13 +74,13 @@ impl StudentAttempt {
             }
             mine.hints = hints;
             if let Some(earned) = other.points.parts.get(&theirs.part) {
-                let own = self.points.parts.entry(theirs.part).or_insert(*earned);
-                own.answers = own.answers.max(earned.answers);
+                let own_points = self.points.parts.entry(theirs.part).or_insert(*earned);
+                own_points.answers = own_points.answers.max(earned.answers);
             }
         }
         // The other copy was saved first, so its predictions were made first.
-        let later = std::mem::replace(&mut self.hand_in.guesses, other.hand_in.guesses);
-        later.into_iter().for_each(|(part, choice)| self.hand_in.guess(part, choice));
+        let later_guesses = std::mem::replace(&mut self.hand_in.guesses, other.hand_in.guesses);
+        later_guesses.into_iter().for_each(|(part, choice)| self.hand_in.guess(part, choice));
         let verdicts = [&other.long_answers[..], &other.log.omitted.answers[..]].concat();
         self.log.merge(other.log);
         self.add_verdicts(verdicts);
@@ -114,10 +114,11 @@ impl LessonHandler<'_> {
     pub(crate) fn find_legacy_attempts(&mut self) {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let legacy = copies.filter(|copy| copy.id == legacy::ATTEMPT_ID);
-        let read = legacy.filter_map(|copy| self.storage.read::<StudentAttempt>(&copy.key));
-        self.lessons.legacy_attempts = read.map(|given| given.id()).collect();
+        let attempts = legacy.filter_map(|copy| self.storage.read::<StudentAttempt>(&copy.key));
+        self.lessons.legacy_attempts = attempts.map(|attempt| attempt.id()).collect();
     }
 
+    /// All saved copies of a student's attempt at an exercise, merged into one. `None` if there are none.
     pub(crate) fn merged_attempt(
         &mut self,
         name: &str,
@@ -125,7 +126,7 @@ impl LessonHandler<'_> {
         variant: &str,
     ) -> Option<StudentAttempt> {
         let copies = self.attempt_copies(&attempt_id(name, digest, variant)).into_iter().rev();
-        copies.map(|(_, given)| given).reduce(|mut newer, older| {
+        copies.map(|(_, attempt)| attempt).reduce(|mut newer, older| {
             newer.merge(older);
             newer
         })
@@ -134,19 +135,19 @@ impl LessonHandler<'_> {
     /// Saves the work on the open exercise, merged with what other tabs have saved.
     pub(crate) fn save_attempt(&mut self) {
         self.record_work();
-        let Some(mut given) = self.lesson_state().open_attempt().cloned() else { return };
-        given.unsolve_ungradable();
-        let (id, mut replaced) = (given.id(), Vec::new());
+        let Some(mut attempt) = self.lesson_state().open_attempt().cloned() else { return };
+        attempt.unsolve_ungradable();
+        let (id, mut replaced) = (attempt.id(), Vec::new());
         // The oldest is merged last, so that its predictions count.
         for (key, other) in self.attempt_copies(&id).into_iter().rev() {
             if !self.storage.is_own(&key) {
-                given.merge(other);
+                attempt.merge(other);
             }
             replaced.push(key);
         }
-        self.records().save_copy(&id, &given, &replaced);
+        self.records().save_copy(&id, &attempt, &replaced);
         if let Some(open) = self.attempt_mut() {
-            *open = StudentAttempt { part: open.part, ..given };
+            *open = StudentAttempt { part: open.part, ..attempt };
         }
     }
 
@@ -155,11 +156,11 @@ impl LessonHandler<'_> {
     fn attempt_copies(&mut self, id: &str) -> Vec<(String, StudentAttempt)> {
         let copies = self.storage.copies(RecordKind::Attempt).into_iter();
         let copies = copies.filter(|copy| copy.id == id || copy.id == legacy::ATTEMPT_ID);
-        let read = copies.filter_map(|copy| {
-            let mut given: StudentAttempt = self.storage.read(&copy.key)?;
-            given.unsolve_ungradable();
-            Some((copy.key, given))
+        let attempts = copies.filter_map(|copy| {
+            let mut attempt: StudentAttempt = self.storage.read(&copy.key)?;
+            attempt.unsolve_ungradable();
+            Some((copy.key, attempt))
         });
-        read.filter(|(_, given)| given.id() == id).collect()
+        attempts.filter(|(_, attempt)| attempt.id() == id).collect()
     }
 }

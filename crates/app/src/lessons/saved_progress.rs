@@ -159,14 +159,14 @@ impl SavedProgress {
                 return is_progress.then(|| Err(ReadError::Damaged(error.to_string())));
             }
         };
-        let read = match header.version.unwrap_or(1) {
+        let parsed = match header.version.unwrap_or(1) {
             version if Self::KIND.version() < version => {
                 return Some(Err(ReadError::NewerVersion(version)));
             }
             ..=1 => from_json::<FileVersion1>(text).map(|file| Self::migrate(file.lessons)),
             _ => from_json(text),
         };
-        Some(read.map_err(|error| ReadError::Damaged(error.to_string())))
+        Some(parsed.map_err(|error| ReadError::Damaged(error.to_string())))
     }
 
     #[inline(never)]
@@ -208,21 +208,21 @@ impl SavedProgress {
                 steps.entry(new.into()).or_default().merge(saved);
             }
         }
-        let own_steps = steps.clone();
+        let uncarried_steps = steps.clone();
         let Some((latest, saved)) = self.steps.iter().max_by_key(|it| it.1.date) else {
             return steps;
         };
         carry_finished_chapters(&mut steps);
         // If the step that was visited last has been removed from the course, or its chapter was finished in an earlier
         // edition, the first unfinished step takes its date.
-        let own = chapters
+        let latest_chapter = chapters
             .iter()
             .find(|it| it.iter().any(|it| it == latest || it == editions::newest(latest)));
-        if own.is_none_or(|names| names.iter().any(|it| steps.get(it) != own_steps.get(it)))
-            && let Some(open) =
+        if latest_chapter.is_none_or(|names| names.iter().any(|it| steps.get(it) != uncarried_steps.get(it)))
+            && let Some(unfinished) =
                 chapters.iter().flatten().find(|it| steps.get(*it).is_none_or(|it| !it.done))
         {
-            steps.insert(open.clone(), SavedStep { done: false, ..*saved });
+            steps.insert(unfinished.clone(), SavedStep { done: false, ..*saved });
         }
         steps
     }
@@ -231,7 +231,7 @@ impl SavedProgress {
 /// A chapter that was finished in one edition of the course is finished in the next, whatever its steps are there.
 fn carry_finished_chapters(steps: &mut BTreeMap<String, SavedStep>) {
     let editions: Vec<_> = editions::of_course().collect();
-    for (earlier, later) in editions.windows(2).flat_map(|two| two[0].iter().zip(&two[1])) {
+    for (earlier, later) in editions.windows(2).flat_map(|pair| pair[0].iter().zip(&pair[1])) {
         let Some(finished) = chapter(steps, earlier).filter(|it| it.done) else { continue };
         for name in later {
             let step = steps.entry(name.clone()).or_default();

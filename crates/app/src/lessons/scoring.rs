@@ -42,7 +42,7 @@ impl<'a> LessonState<'a> {
     /// The score at the cursor; None if the task has none or it is unknown.
     pub(crate) fn live_score(self) -> Option<u64> {
         let score = self.part()?.score.as_ref()?;
-        self.with_check_context(|seen| score.of(seen))?
+        self.with_check_context(|context| score.of(context))?
     }
 
     /// The score of this try, if it solves the task.
@@ -55,7 +55,7 @@ impl<'a> LessonState<'a> {
     pub(crate) fn best_score(self) -> Option<u64> {
         let at = self.lessons.active.as_ref()?;
         match self.open_attempt() {
-            Some(given) => given.scores.get(&at.part).copied(),
+            Some(attempt) => attempt.scores.get(&at.part).copied(),
             None => at.best.get(&at.part)?.score,
         }
     }
@@ -71,7 +71,7 @@ impl<'a> LessonState<'a> {
         let (lesson, at) = self.lessons.open_lesson().filter(|it| it.1.values.is_none())?;
         self.best_score()?;
         let work = match self.open_attempt() {
-            Some(given) => given.hand_in.parts.iter().find(|it| it.part == at.part)?,
+            Some(attempt) => attempt.hand_in.parts.iter().find(|it| it.part == at.part)?,
             None => at.best.get(&at.part)?.work.as_ref()?,
         };
         Some(HandIn {
@@ -101,9 +101,9 @@ impl<'a> LessonState<'a> {
         let Some(part) = self.part().filter(|it| is_open && !it.mistakes.is_empty()) else {
             return Vec::new();
         };
-        let all = 0..part.mistakes.len();
-        self.with_check_context(|seen| {
-            all.filter(|it| part.mistakes[*it].check.holds(seen)).collect()
+        let indexes = 0..part.mistakes.len();
+        self.with_check_context(|context| {
+            indexes.filter(|it| part.mistakes[*it].check.holds(context)).collect()
         })
         .unwrap_or_default()
     }
@@ -146,7 +146,7 @@ impl<'a> LessonState<'a> {
         let Some((part, (goals, rules))) = self.part().zip(self.checks()) else { return false };
         goals.iter().chain(&rules).all(|holds| *holds)
             && self.questions().iter().all(|it| it.is_right)
-            && self.with_check_context(|seen| part.conditions().all(|it| it.holds(seen, true)))
+            && self.with_check_context(|context| part.conditions().all(|it| it.holds(context, true)))
                 == Some(true)
     }
 
@@ -168,7 +168,7 @@ impl<'a> LessonState<'a> {
         let score = self.live_score();
         let is_needed = match score {
             Some(score) => self.best_score().is_none_or(|best| score < best),
-            None => self.open_attempt().is_some_and(|given| !given.has_solved(at.part)),
+            None => self.open_attempt().is_some_and(|attempt| !attempt.has_solved(at.part)),
         };
         let work = match is_needed.then(|| gradable::recorded_work(run, at)) {
             Some(Ok(work)) => {
@@ -229,8 +229,8 @@ impl LessonHandler<'_> {
         at.solved_try = score.zip(actions).map(|(score, actions)| SolvedTry { score, actions });
         let (part, hints) = (at.part, at.hints);
         match self.visit.as_mut().and_then(|visit| visit.attempt.as_mut()) {
-            Some(given) if is_best || !given.has_solved(part) => {
-                given.solve(part, hints, solution.work, solution.score)
+            Some(attempt) if is_best || !attempt.has_solved(part) => {
+                attempt.solve(part, hints, solution.work, solution.score)
             }
             None if is_best => _ = at.best.insert(part, solution),
             _ => {}

@@ -22,15 +22,15 @@ impl LessonState<'_> {
         self.current_work()?.ok()?.actions.last()?;
         let ((lesson, at), run) = (self.lessons.open_lesson()?, self.run.as_ref()?);
         // After a rewind, waiting would repeat the actions that the student went back from.
-        let (last, _) = run.timeline().actions().last().filter(|it| it.0 <= run.world().now())?;
+        let (last_action_at, _) = run.timeline().actions().last().filter(|it| it.0 <= run.world().now())?;
         let (begin, mut points) = (at.part_start()?, self.open_attempt()?.points.clone());
-        let mut goals =
+        let mut goal_points =
             |run: &Run| points.assess((lesson, at.part), run, begin, PartPoints::default()).goals;
-        let (before, all) =
-            (goals(run), self.part().filter(|it| it.failures.is_none())?.goal_points());
+        let (before, max_goals) =
+            (goal_points(run), self.part().filter(|it| it.failures.is_none())?.goal_points());
         let (mut copy, mut reached, mut since) = (run.duplicate(), before, run.world().now());
-        while reached < all
-            && copy.world().now() < *last + SETTLING_TIME
+        while reached < max_goals
+            && copy.world().now() < *last_action_at + SETTLING_TIME
             && copy.world().events_handled() < run.world().events_handled() + MAX_EVENTS
         {
             let next = copy.world().now() + CHECK_INTERVAL;
@@ -38,7 +38,7 @@ impl LessonState<'_> {
             if copy.world().now() < next || gradable::recorded_work(&copy, at).is_err() {
                 break;
             }
-            let count = goals(&copy);
+            let count = goal_points(&copy);
             if count != reached {
                 (reached, since) = (count, next);
             }

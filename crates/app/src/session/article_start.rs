@@ -40,25 +40,25 @@ impl Session {
     }
 
     fn prepare_article(&mut self) {
-        let has_book = !self.lessons.library().is_empty() || self.lessons.has_load_failed;
+        let has_library = !self.lessons.library().is_empty() || self.lessons.has_load_failed;
         let is_ready = self.opening.is_none() && !self.awaits_keys();
-        let can = |article: &mut Article| is_ready && (article.lesson.is_empty() || has_book);
-        let Some(article) = self.embed.pending_article.take_if(can) else { return };
+        let can_start = |article: &mut Article| is_ready && (article.lesson.is_empty() || has_library);
+        let Some(article) = self.embed.pending_article.take_if(can_start) else { return };
         let notice = self.notice.take_if(|it| matches!(it, Notice::InvalidOption(_)));
-        let done = match article.lesson.as_str() {
+        let result = match article.lesson.as_str() {
             "" => self
                 .play_script(&article.script)
                 .and_then(|()| self.seek_to_article_start(&article.at)),
             lesson => self.open_lesson(lesson),
         };
         self.page.show_panels(&article.panels);
-        self.notice = done.err().map(Notice::InvalidOption).or(notice).or(self.notice.take());
+        self.notice = result.err().map(Notice::InvalidOption).or(notice).or(self.notice.take());
     }
 
     fn open_lesson(&mut self, name: &str) -> Result<(), String> {
         if self.lessons.named(name).is_none() {
-            let all: Vec<&str> = self.lessons.library().iter().map(|own| own.id.as_str()).collect();
-            let args = [("name", name.into()), ("all", all.join(", ").into())];
+            let lesson_ids: Vec<&str> = self.lessons.library().iter().map(|lesson| lesson.id.as_str()).collect();
+            let args = [("name", name.into()), ("all", lesson_ids.join(", ").into())];
             return Err(text(self.page.lang, "cue-no-lesson", &args));
         }
         self.on_lesson_message(LessonsMessage::Enter(name.to_owned()));
@@ -96,11 +96,11 @@ impl Session {
     /// end.
     pub(super) fn replay(&mut self) {
         let Some(run) = &mut self.run else { return };
-        let (steps, acts) = (run.all_narration_steps(), run.timeline().actions());
+        let (steps, actions) = (run.all_narration_steps(), run.timeline().actions());
         let first = steps
             .first()
             .map_or(run.zero(), |step| Time(step.at.0.saturating_sub(REPLAY_LEAD_IN_US)));
-        let last = steps.last().map(|step| step.at).max(acts.last().map(|(at, _)| *at));
+        let last = steps.last().map(|step| step.at).max(actions.last().map(|(at, _)| *at));
         run.seek(last.unwrap_or(first).plus_micros(REPLY_TIMEOUT_US));
         run.rewind_to_mark(&run.mark());
         run.refresh_derived_state();

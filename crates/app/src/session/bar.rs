@@ -8,8 +8,8 @@ use slotlab_ui_protocol::page::{Panels, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, PanelPlacement};
 use slotlab_ui_protocol::view::navigation::SideTab;
 
-pub(super) fn restore(session: &mut Session, kept: &BrowserState) {
-    session.controls.playground = Playground::restore(kept);
+pub(super) fn restore(session: &mut Session, stored: &BrowserState) {
+    session.controls.playground = Playground::restore(stored);
     session.navigation.tab = session.controls.playground.stored_tab();
 }
 
@@ -73,15 +73,15 @@ pub(super) fn sync(session: &mut Session) {
     if let Some(run) = session.run.as_ref().filter(|_| screen.is_saved) {
         session.learning.tour.sync(run, &mut session.effects);
     }
-    let is_copy = session.sharing.shared_run.as_ref().is_some_and(|guest| guest.shows_notice)
+    let is_copy = session.sharing.shared_run.as_ref().is_some_and(|shared| shared.shows_notice)
         || session.tools.what_if.watching.is_some()
         || session.lessons.screen.original(&session.labs).is_some();
-    let news =
+    let tab_for_run =
         session.run.as_ref().and_then(|run| session.controls.playground.follow_run(run, is_copy));
     // The controls that complete a drawn partition are in the Failures tab.
-    let wanted = session.controls.partition_draft.as_ref().map(|_| ControlTab::Failures).or(news);
+    let wanted_tab = session.controls.partition_draft.as_ref().map(|_| ControlTab::Failures).or(tab_for_run);
     let tabs = session.screen().tabs;
-    let mut candidates = wanted.into_iter().chain([session.navigation.tab]).chain(tabs.iter());
+    let mut candidates = wanted_tab.into_iter().chain([session.navigation.tab]).chain(tabs.iter());
     if let Some(tab) = candidates.find(|tab| tabs.has(*tab)) {
         session.navigation.tab = tab;
     }

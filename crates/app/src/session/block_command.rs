@@ -30,9 +30,9 @@ fn is_request(text: &str) -> bool {
 /// If `text` is a Redis command and the redis-cli that would receive it points to a server that is not running, returns
 /// that server's address.
 pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
-    let (world, front) = (run.world(), run.foreground().filter(|_| is_request(text))?);
+    let (world, foreground) = (run.world(), run.foreground().filter(|_| is_request(text))?);
     let is_stopped = |node: &ContainerIx| world.node(*node).is_none();
-    match (ended_terminal(run).filter(is_stopped), front) {
+    match (ended_terminal(run).filter(is_stopped), foreground) {
         (Some(node), _) | (None, Foreground::NewCli(node)) => {
             let (host, port) = address::internal_address(world.spec(), node)?;
             is_stopped(&node).then(|| format!("{host}:{port}"))
@@ -49,13 +49,13 @@ pub(crate) fn lost_server(run: &Run, text: &str) -> Option<String> {
 /// The address that a `not connected>` prompt stands for: that of the console's redis-cli if it has lost its server, or
 /// else that of the server that has exited last. That server may be running again.
 pub(crate) fn unconnected_server(run: &Run, text: &str) -> Option<String> {
-    let (world, front) = (run.world(), run.foreground());
-    let own = || {
-        let client = world.clients().find(|it| front == Some(Foreground::Cli(it.id)))?;
+    let (world, foreground) = (run.world(), run.foreground());
+    let of_console_cli = || {
+        let client = world.clients().find(|it| foreground == Some(Foreground::Cli(it.id)))?;
         let (host, port) = client.address?;
         (client.prompt?.trim() == NOT_CONNECTED).then(|| format!("{host}:{port}"))
     };
-    let last = || {
+    let last_exited = || {
         let mut exits = run.log().iter().rev().filter(|it| it.exit_code().is_some());
         exits.find_map(|entry| match entry.source {
             EntrySource::Container(ix) if run.shown_servers().contains(&ix) => {
@@ -64,7 +64,7 @@ pub(crate) fn unconnected_server(run: &Run, text: &str) -> Option<String> {
             _ => None,
         })
     };
-    lost_server(run, text).or_else(own).or_else(last).filter(|_| is_request(text))
+    lost_server(run, text).or_else(of_console_cli).or_else(last_exited).filter(|_| is_request(text))
 }
 
 /// The node of the redis-cli that received the last line, if that redis-cli has ended without `exit` or `quit`. A
@@ -115,7 +115,7 @@ pub(crate) fn type_command(
     // A redis-cli that the article has started keeps its options, such as a password or the lack of -c.
     let is_connected = is_at_prompt_of(run, session.foreground(), node);
     let is_stopped = run.world().node(node).is_none();
-    let follow = session.console.follows_redirects;
+    let followed_redirects = session.console.follows_redirects;
     session.console.follows_redirects &= !ignores_redirects;
     if !is_connected {
         session.console.node = Some(node);
@@ -129,7 +129,7 @@ pub(crate) fn type_command(
         session.playback.play_if(was_playing);
     }
     enter(session, Command { text, recipient: Recipient::Any });
-    session.console.follows_redirects = follow;
+    session.console.follows_redirects = followed_redirects;
 }
 
 /// Whether a prompt has an address at which the cluster has no node.
@@ -167,8 +167,8 @@ pub(crate) fn is_stopped_with_its_client(run: &Run, target: &str) -> bool {
     })
 }
 
-fn is_at_prompt_of(run: &Run, front: Option<Foreground>, node: ContainerIx) -> bool {
-    matches!(front, Some(Foreground::Cli(client))
+fn is_at_prompt_of(run: &Run, foreground: Option<Foreground>, node: ContainerIx) -> bool {
+    matches!(foreground, Some(Foreground::Cli(client))
         if run.is_at_command(client) && availability::connected_server(run, client) == Some(node))
 }
 
@@ -180,7 +180,7 @@ fn host_and_port(target: &str) -> Option<(&str, u16)> {
 /// Resolves the address in a redis-cli prompt to a node, from the console's current location or else from the host.
 fn node_at(run: &Run, target: &str) -> Option<ContainerIx> {
     let (host, port) = host_and_port(target)?;
-    let here = run.foreground().and_then(|front| match front {
+    let here = run.foreground().and_then(|foreground| match foreground {
         Foreground::Cli(client) => {
             run.world().clients().find(|view| view.id == client).map(|view| view.place)
         }
@@ -193,11 +193,11 @@ fn node_at(run: &Run, target: &str) -> Option<ContainerIx> {
 
 /// Runs a command as a step that the reader can undo. Unlike a pasted one, it opens no panel.
 pub(crate) fn enter(session: &mut Session, command: Command) {
-    let (mark, unfold) = (session.run.as_ref().map(Run::mark), session.console.panel_auto_open);
+    let (mark, auto_open) = (session.run.as_ref().map(Run::mark), session.console.panel_auto_open);
     session.leave_builder();
     session.console.line_editor.remember(&command.text);
     session.console_handler().run_command(command);
-    session.console.panel_auto_open = unfold;
+    session.console.panel_auto_open = auto_open;
     session.record_run_change(mark);
 }
 

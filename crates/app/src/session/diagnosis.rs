@@ -69,13 +69,13 @@ pub(crate) fn sync(session: &mut Session) {
         && !(run.is_pasted() && run.has_command_in_flight())
         && !session.remedies_await_request(run);
     let is_playing = session.playback.playing && !session.is_suspended();
-    let (card, wall) = (&mut session.controls.diagnosis, session.playback.wall_us);
+    let (card, wall_us) = (&mut session.controls.diagnosis, session.playback.wall_us);
     card.press.take_if(|_| is_playing || !is_wanted);
     card.awaits_download = is_wanted && session.is_program_partial;
     match &mut card.trials {
         trials if !is_wanted || card.awaits_download => *trials = None,
-        Some(trials) => trials.follow(run, wall, is_playing),
-        None => card.trials = Some(Box::new(Trials::new(run, wall))),
+        Some(trials) => trials.follow(run, wall_us, is_playing),
+        None => card.trials = Some(Box::new(Trials::new(run, wall_us))),
     }
 }
 
@@ -88,9 +88,9 @@ pub(crate) fn advance(session: &mut Session) -> bool {
     if !trials.is_running()
         && let Some(Press::Deferred(message, expected)) = card.press.take()
     {
-        let found = card.selected.and_then(|id| verdict(trials.listed().get(id)?));
+        let actual = card.selected.and_then(|id| verdict(trials.listed().get(id)?));
         let is_watch = matches!(message, DiagnosisMessage::Watch(_));
-        if found.is_some() && (is_watch || found == expected) {
+        if actual.is_some() && (is_watch || actual == expected) {
             session.update(Message::Diagnosis(message));
         } else {
             card.press = Some(Press::Refused);
@@ -201,7 +201,7 @@ impl Session {
             return Some(Visibility::Open);
         }
         let has_formed = !run.world().spec().is_fresh()
-            || run.timeline().availability().iter().any(|(_, service)| 0 < service.served());
+            || run.timeline().availability().iter().any(|(_, availability)| 0 < availability.served());
         if !has_formed {
             return (diagnosis.self_recovery == SelfRecovery::No).then_some(Visibility::Pill);
         }

@@ -9,17 +9,17 @@ impl Session {
     /// Opens a dialog, or closes the open one with `None`.
     pub(crate) fn show_dialog(&mut self, dialog: Option<Dialog>) {
         if dialog == Some(Dialog::Embed) {
-            let untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
-            let chosen =
-                self.sharing.embedding.get_or_insert(Embedding::new(self.page.lang, untouched));
-            self.sharing.embed_draft.resume(self.labs.open().lab, chosen);
-            chosen.first_sketch.take();
-            chosen.content.take();
+            let is_untouched = self.run.as_ref().is_some_and(|run| run.user_actions() == 0);
+            let options =
+                self.sharing.embedding.get_or_insert(Embedding::new(self.page.lang, is_untouched));
+            self.sharing.embed_draft.resume(self.labs.open().lab, options);
+            options.first_sketch.take();
+            options.content.take();
             // When opened from a built-in lesson, preselect that lesson for the embed.
-            let is_ours =
+            let is_built_in =
                 |id: &&String| self.lessons.library().iter().any(|lesson| lesson.id == **id);
-            if let Some(id) = self.lessons.active.as_ref().map(|at| &at.id).filter(is_ours) {
-                chosen.update(EmbedMessage::Lesson(id.clone()));
+            if let Some(id) = self.lessons.active.as_ref().map(|at| &at.id).filter(is_built_in) {
+                options.update(EmbedMessage::Lesson(id.clone()));
             }
         }
         self.sharing.moment = matches!(dialog, Some(Dialog::Share | Dialog::Embed))
@@ -32,13 +32,13 @@ impl Session {
         }
     }
 
-    pub(super) fn choose_for_embed(&mut self, pick: EmbedMessage) {
+    pub(super) fn choose_for_embed(&mut self, msg: EmbedMessage) {
         let Some(embedding) = &mut self.sharing.embedding else { return };
         let is_stored = matches!(
-            pick,
+            msg,
             EmbedMessage::Task(_) | EmbedMessage::Height(_) | EmbedMessage::Buttons(_)
         );
-        embedding.update(pick);
+        embedding.update(msg);
         if is_stored {
             self.sharing.embed_draft.save(self.labs.open().lab, embedding, &mut self.effects);
         }

@@ -76,14 +76,14 @@ impl FrameState {
 
 impl Session {
     /// Reads what an embed has saved.
-    pub(super) fn load_embed_work(&mut self, kept: &BrowserState) {
-        let attempts = kept.local_storage.iter().filter(|it| RecordKind::Attempt.has_key(it.0));
+    pub(super) fn load_embed_work(&mut self, stored: &BrowserState) {
+        let attempts = stored.local_storage.iter().filter(|it| RecordKind::Attempt.has_key(it.0));
         let attempts = attempts.map(|(key, text)| (key.clone(), text.clone())).gather();
-        self.storage = Storage::new(&attempts, kept.tab_id);
+        self.storage = Storage::new(&attempts, stored.tab_id);
         self.lessons.student =
-            kept.session_storage.get(FRAME_STUDENT_KEY).cloned().unwrap_or_default();
-        let resumed = kept.session_storage.get(EmbedWork::RESUMED_KEY);
-        if let Some(text) = resumed.or(kept.session_storage.get(EmbedWork::SAVED_KEY)) {
+            stored.session_storage.get(FRAME_STUDENT_KEY).cloned().unwrap_or_default();
+        let resumed = stored.session_storage.get(EmbedWork::RESUMED_KEY);
+        if let Some(text) = resumed.or(stored.session_storage.get(EmbedWork::SAVED_KEY)) {
             self.embed.frame.saved = from_json(text).ok();
             // The page does not send `src` again.
             self.embed.frame.source =
@@ -126,7 +126,7 @@ impl Session {
                 (self.embed.frame.work, self.simulation.awaits_first_action) =
                     (Work::Changed, self.embed.figure.is_none())
             }
-            Work::Untouched(first) if *first != self.lab_revision() => {
+            Work::Untouched(initial_revision) if *initial_revision != self.lab_revision() => {
                 self.embed.frame.work = Work::Changed;
                 return false;
             }

@@ -57,11 +57,11 @@ pub(super) fn close_list_on_menu(session: &mut Session, message: &Message) {
 
 fn cut_off(session: &mut Session, node: ContainerIx) {
     let Some(run) = &session.run else { return };
-    let cut = Action::partition(PlaceSet::of([node]), PlaceSet::all_but([node]), true);
-    if run.world().rules().any(|rule| matches!(&cut, Action::Rule(own) if own == rule)) {
+    let action = Action::partition(PlaceSet::of([node]), PlaceSet::all_but([node]), true);
+    if run.world().rules().any(|rule| matches!(&action, Action::Rule(new_rule) if new_rule == rule)) {
         return;
     }
-    session.context().act(cut);
+    session.context().act(action);
     if super::pins::sync_cut_off(session) {
         // The master accepts writes only until its node timeout ends.
         session.simulation.awaits_first_action = false;

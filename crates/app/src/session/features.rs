@@ -166,12 +166,12 @@ impl Session {
             WhatIfMessage::OpenExampleProject => self.open_example_project(),
             WhatIfMessage::Share => self.show_dialog(Some(Dialog::Share)),
             msg => {
-                let applies = msg == WhatIfMessage::ApplyFix;
+                let applies_fix = msg == WhatIfMessage::ApplyFix;
                 if let Some((recording, title)) = what_if.update(msg, files, &mut cx) {
                     self.controls.diagnosis.copy_start = None;
                     self.opening =
                         Some(Opening::replaying(recording, RecordingOrigin::Copy(title)));
-                } else if applies {
+                } else if applies_fix {
                     self.playback_handler().follow_cursor();
                 }
             }

@@ -79,12 +79,12 @@ impl Session {
         }
         let without_files = self.run.as_ref().filter(|_| self.editor.is_blank());
         let spec = without_files.map(|run| run.initial_spec().clone().with_profile(profile));
-        let (spot, before) = (self.labs.next_run(), self.leave_run());
+        let (run_ref, before) = (self.labs.next_run(), self.leave_run());
         if let Some(spec) = spec {
-            self.enter_run(spot, Run::formed(&spec, self.seed, Vec::new()));
+            self.enter_run(run_ref, Run::formed(&spec, self.seed, Vec::new()));
         } else {
             self.editor.replace_files(server_choice::switch(self.editor.files(), profile));
-            self.start_formed_cluster(spot);
+            self.start_formed_cluster(run_ref);
         }
         if let Some(before) = before {
             self.record_undo_step(
@@ -92,7 +92,7 @@ impl Session {
                 Transition::OpenRun(before),
             );
         }
-        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, run_ref.lab.0));
     }
 
     /// Shows in the editor what the shell has changed in a file, unless the user has edited it since.
@@ -119,7 +119,7 @@ impl Session {
     /// Applies a change, such as a new, renamed or deleted file, to the project.
     pub(super) fn change(&mut self, change: FileChange) {
         let before = self.editor.clone();
-        let (done, action) = match change {
+        let (has_changed, action) = match change {
             FileChange::New(path) => {
                 self.route(PageMessage::ShowPanel(Panel::Files).into());
                 self.effects.push(Effect::Focus("file-text"));
@@ -136,7 +136,7 @@ impl Session {
             FileChange::ApplyToOthers => return self.copy_edit_to_other_configs(),
             FileChange::PublishBusPorts => return self.add_bus_ports(),
         };
-        if done {
+        if has_changed {
             self.record_file_change(action, before);
         }
     }
@@ -175,9 +175,9 @@ impl Session {
         let args = [("nodes", layout.nodes().into()), ("hosts", layout.hosts.into())];
         self.leave_lesson();
         // The preview's master-replica pairs are only valid for the default seed.
-        let requested = std::mem::replace(&mut self.seed.0, crate::labs::editor::SEED);
+        let user_seed = std::mem::replace(&mut self.seed.0, crate::labs::editor::SEED);
         self.open_named(self.tools.builder.project(lang), text(lang, "build-size", &args), None);
-        self.seed.0 = requested;
+        self.seed.0 = user_seed;
         self.navigation.show_cluster(StageKind::Hosts);
         self.effects.push(Effect::Focus("stage"));
     }
@@ -187,19 +187,19 @@ impl Session {
         let before = self.leave_run();
         self.new_lab(files);
         self.make_hosts_explicit();
-        let spot = self.labs.open();
-        self.labs.rename(spot.lab, name);
+        let run_ref = self.labs.open();
+        self.labs.rename(run_ref.lab, name);
         match run {
             Some(run) => {
-                self.enter_run(spot, run);
+                self.enter_run(run_ref, run);
                 self.simulation.awaits_first_action = true;
             }
-            None => self.start_formed_cluster(spot),
+            None => self.start_formed_cluster(run_ref),
         }
         if let Some(before) = before {
             self.record_undo_step(UserAction::OpenedLab, Transition::OpenRun(before));
         }
-        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, run_ref.lab.0));
     }
 
     /// Adds the cluster bus ports to the compose file, and shows the edit if there is room beside the stage.
@@ -269,28 +269,28 @@ impl Session {
 
     /// Handles dropped or pasted files, which may be a recording, a new project or more files for this one.
     fn take_files(&mut self, files: Files) {
-        let home = files.common_folder().map(str::to_owned);
+        let folder = files.common_folder().map(str::to_owned);
         let files = files.without_common_folder();
-        let all: Vec<(&str, &str)> = files.iter().collect();
-        if let [(_, text)] = all[..]
+        let entries: Vec<(&str, &str)> = files.iter().collect();
+        if let [(_, text)] = entries[..]
             && is_backup(text)
         {
             return self.import_backup(text);
         }
         // Cluster listings printed by nodes are not project files. Several listings are read as one text.
-        let is_asked = self.page.dialog == Some(Dialog::Paste);
-        let tells = |(_, text): &(&str, &str)| (is_asked && !is_compose(text)) || is_cluster(text);
-        let belongs = |file: &(&str, &str)| tells(file) || paste::Listing::read(file.1).has_pods();
-        if files.compose_file().is_none() && all.iter().all(belongs) && all.iter().any(tells) {
-            let texts: Vec<&str> = all.iter().map(|(_, text)| *text).collect();
+        let is_paste_dialog = self.page.dialog == Some(Dialog::Paste);
+        let is_listing = |(_, text): &(&str, &str)| (is_paste_dialog && !is_compose(text)) || is_cluster(text);
+        let is_listing_or_pods = |file: &(&str, &str)| is_listing(file) || paste::Listing::read(file.1).has_pods();
+        if files.compose_file().is_none() && entries.iter().all(is_listing_or_pods) && entries.iter().any(is_listing) {
+            let texts: Vec<&str> = entries.iter().map(|(_, text)| *text).collect();
             return self.offer_cluster(&texts.join("\n"));
         }
-        if let [(_, text)] = all[..]
+        if let [(_, text)] = entries[..]
             && let Some(progress) = SavedProgress::of_file(text)
         {
             return self.merge_progress(progress);
         }
-        if let [(path, text)] = all[..] {
+        if let [(path, text)] = entries[..] {
             let is_recording = path.ends_with(".json") && path != LAB_FILE;
             // An uploaded compose file may have any name.
             let is_exercise = text.contains(HAND_IN)
@@ -304,9 +304,9 @@ impl Session {
         }
         // A folder's compose file may have another name, or be in a subfolder.
         if files.compose_file().is_some()
-            || home.is_some() && all.iter().any(|(_, text)| is_compose(text))
+            || folder.is_some() && entries.iter().any(|(_, text)| is_compose(text))
         {
-            return self.open_project(files, home);
+            return self.open_project(files, folder);
         }
         files.iter().for_each(|(path, text)| self.import.loose_files.insert(path, text));
         self.add_files(&incoming_files::place_files(&files, &self.editor));
@@ -324,8 +324,8 @@ impl Session {
             self.rename_lab(self.labs.open().lab, name);
         }
         let mut diagnostics = self.editor.parsed().diagnostics.iter();
-        let fails = diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
-        if fails && self.page.has_room_beside() {
+        let has_errors = diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
+        if has_errors && self.page.has_room_beside() {
             self.page.show(Panel::Files, true);
         }
     }
@@ -353,10 +353,10 @@ impl Session {
         }
         self.opening = Some(match Recording::read(text) {
             Ok(mut recording) => {
-                let setting = recording.context.take();
+                let link_context = recording.context.take();
                 Opening::replaying(
                     recording,
-                    RecordingOrigin::Shared { text: text.into(), setting },
+                    RecordingOrigin::Shared { text: text.into(), setting: link_context },
                 )
             }
             Err(_) if is_compose(text) => {
@@ -429,13 +429,13 @@ impl Session {
             Some(PasteDraft::new(text, &paste::Listing::read(text), self.page.lang));
     }
 
-    pub(super) fn paste_cluster(&mut self, step: PasteMessage) {
-        match step {
+    pub(super) fn paste_cluster(&mut self, msg: PasteMessage) {
+        match msg {
             PasteMessage::Text(text) => {
-                let given = self.import.pasted.as_ref().map(|draft| draft.initial_text.clone());
+                let initial = self.import.pasted.as_ref().map(|draft| draft.initial_text.clone());
                 let draft = PasteDraft::new("", &paste::Listing::read(&text), self.page.lang);
                 self.import.pasted =
-                    Some(PasteDraft { initial_text: given.unwrap_or_default(), ..draft });
+                    Some(PasteDraft { initial_text: initial.unwrap_or_default(), ..draft });
             }
             PasteMessage::Open => self.open_cluster(),
         }
@@ -478,9 +478,9 @@ impl Session {
     }
 
     /// Merges progress from another browser, where the later entry wins. The list of lessons shows the result.
-    fn merge_progress(&mut self, theirs: Result<SavedProgress, ReadError>) {
-        let theirs = match theirs {
-            Ok(theirs) => theirs,
+    fn merge_progress(&mut self, imported: Result<SavedProgress, ReadError>) {
+        let imported = match imported {
+            Ok(imported) => imported,
             Err(ReadError::Damaged(_)) => {
                 (self.lessons.imported_count, self.lessons.has_damaged_file) = (None, true);
                 return self.show_dialog(Some(Dialog::Lessons));
@@ -488,7 +488,7 @@ impl Session {
             Err(error) => return self.show_import_result(Err(error)),
         };
         self.lessons.has_damaged_file = false;
-        self.lessons.imported_count = Some(self.lessons.merge_progress(theirs));
+        self.lessons.imported_count = Some(self.lessons.merge_progress(imported));
         self.lesson_handler().persist_progress();
         self.show_dialog(Some(Dialog::Lessons));
     }

@@ -101,14 +101,14 @@ fn before_message(session: &mut Session, msg: &Message) -> Option<Before> {
 }
 
 fn after_message(session: &mut Session, before: Before) {
-    let (now, depth) = (state(session), session.undo_depth());
-    let has_changed = now != before.state;
-    let continues = before.field.is_some()
+    let (new_state, depth) = (state(session), session.undo_depth());
+    let has_changed = new_state != before.state;
+    let edits_same_field = before.field.is_some()
         && before.field == session.undo.recorder.field
         && session.undo.history.page_steps.last(depth).is_some();
-    update_browser_history(session, &before, has_changed && !continues);
+    update_browser_history(session, &before, has_changed && !edits_same_field);
     // After a reload in another topic, Undo first returns to the cluster that it would change.
-    let hides_steps = now.location.topic != Topic::Failover && session.undo.history.has_work();
+    let hides_steps = new_state.location.topic != Topic::Failover && session.undo.history.has_work();
     let is_step = match before.cause {
         // A button that undoes a mistake does not create an undo step either.
         Cause::User | Cause::BackOrForward => {
@@ -126,14 +126,14 @@ fn after_message(session: &mut Session, before: Before) {
         // Hide the toast, because its button would undo this step instead of the action that it names.
         session.undo.history.hide_toast();
         let steps = &mut session.undo.history.page_steps;
-        let before = steps.done.pop_if(|_| continues).map_or(before.state, |step| step.before);
-        steps.done.push(PageStep { before, after: now.clone(), depth });
+        let before = steps.done.pop_if(|_| edits_same_field).map_or(before.state, |step| step.before);
+        steps.done.push(PageStep { before, after: new_state.clone(), depth });
         steps.done.drain(..steps.done.len().saturating_sub(MAX_STEPS));
         steps.undone.clear();
     }
     let steps = &mut session.undo.history.page_steps;
     steps.done.iter_mut().for_each(|step| step.depth = step.depth.min(depth));
-    let is_reversed = |step: &PageStep| !step.is_edit() && step.before.location == now.location;
+    let is_reversed = |step: &PageStep| !step.is_edit() && step.before.location == new_state.location;
     while steps.last(depth).is_some_and(is_reversed) {
         steps.done.pop();
     }
@@ -143,10 +143,10 @@ fn update_browser_history(session: &mut Session, before: &Before, is_new: bool) 
     let follows_browser = matches!(before.cause, Cause::BackOrForward | Cause::PageLoad);
     let mut has_entry = follows_browser;
     for effect in session.effects.0.iter_mut().skip(before.effects) {
-        if let Effect::UpdateHistory(visit, _) = effect {
+        if let Effect::UpdateHistory(history_update, _) = effect {
             has_entry = true;
-            if follows_browser && *visit == HistoryUpdate::Push {
-                *visit = HistoryUpdate::Replace;
+            if follows_browser && *history_update == HistoryUpdate::Push {
+                *history_update = HistoryUpdate::Replace;
             }
         }
     }
@@ -250,7 +250,7 @@ pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, Str
     if session.labs.get(lab).is_some_and(|lab| lab.lesson.is_some()) {
         return session.navigation.open(Topic::Failover);
     }
-    let value = |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
+    let value = |name: &str| pairs.iter().find(|(key, _)| key == name).map(|(_, it)| it.as_str());
     let topic = Topic::ALL.iter().copied().find(|topic| Some(topic.name()) == value("topic"));
     let topic = topic.unwrap_or_default();
     match topic {

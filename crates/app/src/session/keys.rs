@@ -24,7 +24,7 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         session.navigation.show_tab(ControlTab::Keys);
     }
     session.controls.keys.is_in_lesson = session.lessons.active.is_some();
-    let (only_pins, pinned) =
+    let (pins_only, pinned_key) =
         (session.is_pin_only(), session.controls.pins.selected().map(<[u8]>::to_vec));
     let (panel, mut cx) = session.keys_panel();
     match msg {
@@ -36,7 +36,7 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
         }
         KeysMessage::Add => {
             let name = panel.name();
-            if !only_pins {
+            if !pins_only {
                 panel.add(&mut cx);
             }
             name.into_iter().for_each(|key| pin(session, &key));
@@ -49,7 +49,7 @@ pub(super) fn update(session: &mut Session, msg: KeysMessage) {
             panel.list_sector(first, last);
             cx.effects.push(Effect::ScrollIntoView(CARD_ID));
         }
-        KeysMessage::Traffic(mode) => panel.set_traffic(mode, pinned.as_deref(), &mut cx),
+        KeysMessage::Traffic(mode) => panel.set_traffic(mode, pinned_key.as_deref(), &mut cx),
         KeysMessage::ReplicaReads(is_on) => panel.set_replica_reads(is_on, &mut cx),
         KeysMessage::Wait(is_on) => {
             session.controls.pins.waits_for_replica = is_on;
@@ -67,11 +67,11 @@ pub(super) fn sync_client_side(
     before: Option<&RunMark>,
     moves_client: bool,
 ) {
-    let is_own = |run: &&Run| session.lessons.active.is_none() && actions::traffic(run).is_some();
-    let Some((run, before)) = session.run.as_ref().filter(is_own).zip(before) else { return };
+    let has_user_traffic = |run: &&Run| session.lessons.active.is_none() && actions::traffic(run).is_some();
+    let Some((run, before)) = session.run.as_ref().filter(has_user_traffic).zip(before) else { return };
     if moves_client || run.change_since(before).is_some_and(|it| it.0.is_some()) {
-        let beside = client_side::node_beside(run, session.foreground());
-        actions::move_traffic(&mut session.context(), beside);
+        let client_node = client_side::node_beside(run, session.foreground());
+        actions::move_traffic(&mut session.context(), client_node);
     }
 }
 

@@ -71,7 +71,7 @@ fn is_newer_input(outcome: &InputOutcome) -> bool {
 fn is_unknown_challenge(received: &Received, lessons: &Lessons) -> bool {
     match received.challenge(lessons) {
         Ok(_) => matches!(received.replayed, Some(Err(HandInError::WrongExercise))),
-        Err(LinkError::Unreadable(trouble)) => trouble == HandInError::NewerVersion,
+        Err(LinkError::Unreadable(error)) => error == HandInError::NewerVersion,
         Err(LinkError::InvalidFile(_)) => true,
         Err(LinkError::NoChallenge) => lessons.loaded_library.is_some(),
     }

@@ -76,7 +76,7 @@ pub(super) fn update(session: &mut Session, msg: NodesMessage) {
             .slot_selection
             .iter_mut()
             .zip(&session.run)
-            .for_each(|(hand, run)| hand.shift_boundary(run, offset)),
+            .for_each(|(selection, run)| selection.shift_boundary(run, offset)),
         NodesMessage::Sort(column) => panel.sort(column),
     }
 }
@@ -279,6 +279,7 @@ fn show_panel(session: &mut Session) {
     }
 }
 
+/// Notes a new layout change, with the program that performs it, if any.
 fn record(session: &mut Session, program: Option<ClientId>, is_ok: bool) {
     sync(session);
     let change = |run| LayoutChange::new(run, program, !is_ok);
@@ -294,12 +295,13 @@ fn change(session: &mut Session, start: impl FnOnce(&mut Context<'_>) -> Option<
 
 fn stop(session: &mut Session) {
     session.controls.nodes.queue.clear();
-    let job = session.controls.migration.take().and_then(|moving| moving.job);
+    let job = session.controls.migration.take().and_then(|slot_move| slot_move.job);
     let is_done = interrupt_and_close(&mut session.context(), job);
     record(session, None, is_done);
     session.playback.play();
 }
 
+/// Interrupts the running manager or `job`, and closes the open slots. Returns whether that worked.
 fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> bool {
     let Some(world) = cx.run.as_ref().map(|run| run.world()) else { return false };
     if let Some(client) = running_manager(world).or(job.filter(|it| is_running(world, *it)))
@@ -320,8 +322,8 @@ fn interrupt_and_close(cx: &mut Context<'_>, job: Option<ClientId>) -> bool {
         }
     }
     let Some(world) = cx.run.as_ref().map(|run| run.world()) else { return false };
-    let mut ends = open_transfers(world).into_iter().flat_map(|it| [it.from, it.to]);
-    ends.all(|ix| is_reachable(world, ix)) && open_slots::close_all(cx)
+    let mut transfer_nodes = open_transfers(world).into_iter().flat_map(|it| [it.from, it.to]);
+    transfer_nodes.all(|ix| is_reachable(world, ix)) && open_slots::close_all(cx)
 }
 
 /// Applies `act` to the first unfinished transfer of open (migrating or importing) slots.
@@ -351,8 +353,8 @@ fn open_form(session: &mut Session, master: ContainerIx) {
 
 /// Opens the form for one slot, with the next master as its target.
 pub(super) fn propose_move(session: &mut Session, slot: Slot) {
-    let Some(service) = session.run.as_ref().map(|run| run.world().availability()) else { return };
-    let (owner, mut masters) = (service.of(slot).owner, service.owners());
+    let Some(availability) = session.run.as_ref().map(|run| run.world().availability()) else { return };
+    let (owner, mut masters) = (availability.of(slot).owner, availability.owners());
     let next = masters.iter().position(|it| Some(*it) == owner).map_or(0, |index| index + 1);
     masters.rotate_left(next);
     let form = MoveForm::new(slot.number(), slot.number(), masters.first().copied());

@@ -60,14 +60,14 @@ impl Session {
         if self.run.as_ref().is_none_or(|run| !guess_matters(run.initial_spec())) {
             self.make_hosts_explicit();
         }
-        let spot = self.labs.next_run();
-        let before = self.leave_run();
-        self.enter_run(spot, Run::new(&spec, self.seed, warnings));
+        let run_ref = self.labs.next_run();
+        let previous_run = self.leave_run();
+        self.enter_run(run_ref, Run::new(&spec, self.seed, warnings));
         self.playback.play();
-        if let Some(before) = before {
-            self.record_undo_step(UserAction::Booted, Transition::OpenRun(before));
+        if let Some(previous_run) = previous_run {
+            self.record_undo_step(UserAction::Booted, Transition::OpenRun(previous_run));
         }
-        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, run_ref.lab.0));
     }
 
     /// Writes an empty host list into a new lab, so that hosts are not guessed as they are for older labs.
@@ -155,9 +155,9 @@ impl Session {
             action_impact::changes(action)
                 || matches!(action, Action::Shell { line, .. } if is_plain_up(line))
         };
-        let running = &run.world().spec().containers;
-        let is_other_project = !running.is_empty()
-            && running.iter().all(|old| spec.containers.iter().all(|new| new.name != old.name));
+        let containers = &run.world().spec().containers;
+        let is_other_project = !containers.is_empty()
+            && containers.iter().all(|old| spec.containers.iter().all(|new| new.name != old.name));
         let is_replaced = is_other_project && run.world().spec_revision() == 0;
         is_plain_up(line)
             && is_own_lab
@@ -197,14 +197,14 @@ impl Session {
     }
 
     /// Starts the cluster that the files describe, at the moment when it has formed.
-    pub(super) fn start_formed_cluster(&mut self, spot: RunRef) {
-        self.labs.open_run = spot;
+    pub(super) fn start_formed_cluster(&mut self, run_ref: RunRef) {
+        self.labs.open_run = run_ref;
         let Some(spec) = self.editor.spec() else {
             self.notice = Some(Notice::NothingToRun);
             return;
         };
         let warnings = print::warnings(self.editor.parsed(), &spec);
-        self.enter_run(spot, Run::formed(&spec, self.seed, warnings));
+        self.enter_run(run_ref, Run::formed(&spec, self.seed, warnings));
         self.simulation.awaits_first_action = true;
     }
 
@@ -240,12 +240,12 @@ impl Session {
     }
 
     /// Makes `run` the open run, with playback paused.
-    pub(crate) fn enter_run(&mut self, spot: RunRef, mut run: Run) {
+    pub(crate) fn enter_run(&mut self, target: RunRef, mut run: Run) {
         run.assign_instance_id(|| self.labs.allocate_id().0);
         run.declare_hosts(self.editor.files());
         self.simulation.application.is_open &=
-            self.labs.parked_runs.last().is_some_and(|it| it.run_ref.lab == spot.lab);
-        self.labs.open_run = spot;
+            self.labs.parked_runs.last().is_some_and(|it| it.run_ref.lab == target.lab);
+        self.labs.open_run = target;
         self.labs.is_list_open = false;
         (self.sharing.shared_run, self.simulation.replays) = (None, Default::default());
         self.reset_for_run();
@@ -316,13 +316,13 @@ impl Session {
 
     /// Replays the next piece of the recording that is being opened.
     pub(super) fn advance_opening(&mut self, elapsed: u64) {
-        let Some(Opening::Replaying(playing)) = &mut self.opening else { return };
-        playing.elapsed_us += elapsed;
-        match playing.replay.play() {
+        let Some(Opening::Replaying(replaying)) = &mut self.opening else { return };
+        replaying.elapsed_us += elapsed;
+        match replaying.replay.play() {
             Ok(None) => {}
             Ok(Some(run)) => {
-                if let Some(Opening::Replaying(playing)) = self.opening.take() {
-                    self.finish_opening(*run, *playing);
+                if let Some(Opening::Replaying(replaying)) = self.opening.take() {
+                    self.finish_opening(*run, *replaying);
                 }
             }
             Err(error) => self.opening = Some(Opening::Failed(error)),
@@ -347,9 +347,9 @@ impl Session {
     }
 
     /// Replaces the open run with the one whose replay has finished.
-    fn finish_opening(&mut self, mut run: Run, playing: OpeningReplay) {
+    fn finish_opening(&mut self, mut run: Run, replaying: OpeningReplay) {
         self.effects.push(Effect::SetTabValue { key: REPLAYING_KEY.into(), value: None });
-        match playing.origin {
+        match replaying.origin {
             RecordingOrigin::Pasted(files) => self.open_pasted_lab(files, Some(run)),
             RecordingOrigin::Copy(title) => self.watch_copy(run, title),
             RecordingOrigin::Saved { run_ref, saved_run } => {
@@ -366,15 +366,15 @@ impl Session {
                 self.sharing.shared_run = self
                     .sharing
                     .restored_shared_run
-                    .take_if(|(own, _)| *own == run_ref)
-                    .map(|own| own.1);
+                    .take_if(|(restored, _)| *restored == run_ref)
+                    .map(|restored| restored.1);
                 self.playback_handler().restore_narration();
             }
             RecordingOrigin::Shared { text, setting } => {
                 let before = self.leave_run();
                 self.new_lab_from_setting(setting.as_deref());
                 self.enter_run(self.labs.open(), run);
-                self.mark_as_shared(playing.replay.fingerprint(), before);
+                self.mark_as_shared(replaying.replay.fingerprint(), before);
                 self.playback_handler().restore_narration();
                 self.watch_from_start();
                 if let Some(before) = before {
@@ -389,26 +389,26 @@ impl Session {
     }
 
     /// Creates a lab from the files, name and panels that came with a shared run, if any.
-    pub(crate) fn new_lab_from_setting(&mut self, setting: Option<&RecordingContext>) {
-        let ready = setting.and_then(|setting| labs::find(&setting.built_in_lab));
-        let own = || setting.map(|setting| setting.files.clone()).unwrap_or_default();
-        let files = ready.map_or_else(own, |ready| ready.files_in(self.page.lang));
+    pub(crate) fn new_lab_from_setting(&mut self, context: Option<&RecordingContext>) {
+        let built_in = context.and_then(|context| labs::find(&context.built_in_lab));
+        let shared_files = || context.map(|context| context.files.clone()).unwrap_or_default();
+        let files = built_in.map_or_else(shared_files, |built_in| built_in.files_in(self.page.lang));
         self.new_lab(files);
-        let Some(setting) = setting else { return };
+        let Some(context) = context else { return };
         let open = self.labs.open().lab;
-        self.labs.rename(open, setting.name.clone());
-        self.page.show_panels(&setting.panels);
+        self.labs.rename(open, context.name.clone());
+        self.page.show_panels(&context.panels);
         // A visitor keeps their own language. An embed without `lang` has that of its author's run.
-        if self.embed.article.is_some() && !self.has_chosen_language && !setting.lang.is_empty() {
-            self.page.lang = Lang::of_tag(&setting.lang);
+        if self.embed.article.is_some() && !self.has_chosen_language && !context.lang.is_empty() {
+            self.page.lang = Lang::of_tag(&context.lang);
             self.effects.push(Effect::ApplyTheme);
         }
     }
 
     /// Marks the open run as shared by another user, and checks that its replay matches the recorded fingerprint.
     fn mark_as_shared(&mut self, recorded: Option<u64>, previous_lab: Option<RunRef>) {
-        let last = || self.labs.used_labs().into_iter().map(|(id, _)| id).next();
-        let previous_lab = previous_lab.map(|spot| spot.lab).or_else(last);
+        let last_used_lab = || self.labs.used_labs().into_iter().map(|(id, _)| id).next();
+        let previous_lab = previous_lab.map(|run_ref| run_ref.lab).or_else(last_used_lab);
         let Some(run) = &self.run else { return };
         let matches_fingerprint =
             recorded.map(|recorded| recorded == fingerprint(run.world(), &[]));
@@ -422,8 +422,8 @@ impl Session {
             shows_notice: self.embed.article.is_none(),
             student: None,
         });
-        let typed = run.index().typed().is_empty();
-        self.page.console = if typed { ConsoleTab::Log } else { ConsoleTab::Cli };
+        let has_no_typed_lines = run.index().typed().is_empty();
+        self.page.console = if has_no_typed_lines { ConsoleTab::Log } else { ConsoleTab::Cli };
         self.update_lab_store();
         if let Some(duplicate) = self.labs.drop_duplicate() {
             self.persist_lab(duplicate);

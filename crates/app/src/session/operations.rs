@@ -39,8 +39,8 @@ impl Session {
             OperationMessage::AddServer => self.controls_handler().add_server(),
             OperationMessage::LoseDisk(ix) => self.controls_handler().lose_disk(ix),
             OperationMessage::Application(on) => {
-                let front = self.foreground();
-                self.controls_handler().run_application(on, front);
+                let foreground = self.foreground();
+                self.controls_handler().run_application(on, foreground);
             }
             OperationMessage::MoveSlots { first, last, to } => {
                 nodes::move_slots(self, first, last, to)
@@ -69,22 +69,22 @@ impl Session {
     pub(super) fn advance_migration(&mut self) {
         let request = self.controls_handler().advance_migration();
         self.on_controls(request);
-        if let (Some(moving), Some(run)) = (&mut self.controls.migration, &self.run) {
-            moving.record_branch(run);
+        if let (Some(slot_move), Some(run)) = (&mut self.controls.migration, &self.run) {
+            slot_move.record_branch(run);
         }
     }
 
-    pub(super) fn on_partition(&mut self, step: PartitionMessage) {
+    pub(super) fn on_partition(&mut self, msg: PartitionMessage) {
         let has_client =
             self.controls.partition_draft.as_ref().is_some_and(|draft| draft.has_client);
-        let is_made = step == PartitionMessage::Apply;
-        if matches!(step, PartitionMessage::Draw | PartitionMessage::DrawWithKeyboard) {
+        let is_applied = msg == PartitionMessage::Apply;
+        if matches!(msg, PartitionMessage::Draw | PartitionMessage::DrawWithKeyboard) {
             // The controls that complete the partition are in the text column.
             self.leave_builder();
             self.navigation.front_tab = SideTab::Text;
         }
-        self.controls_handler().partition(step);
-        if has_client && is_made && self.controls.partition_draft.is_none() {
+        self.controls_handler().partition(msg);
+        if has_client && is_applied && self.controls.partition_draft.is_none() {
             self.move_client(true);
         }
     }

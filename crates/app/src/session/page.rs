@@ -68,11 +68,11 @@ impl Session {
             }
             PageMessage::Dismiss => self.dismiss_warnings(),
             PageMessage::DismissGreeting => {
-                self.sharing.shared_run.iter_mut().for_each(|guest| guest.shows_notice = false)
+                self.sharing.shared_run.iter_mut().for_each(|shared| shared.shows_notice = false)
             }
-            PageMessage::Steps(shown) => {
+            PageMessage::Steps(is_shown) => {
                 let is_first_tour = self.lab_tour().is_none() && self.embed.article.is_none();
-                self.learning.tour.show(shown, is_first_tour, &mut self.effects);
+                self.learning.tour.show(is_shown, is_first_tour, &mut self.effects);
                 self.navigation.open(Topic::Failover);
             }
             PageMessage::Lang(lang) => {

@@ -28,11 +28,11 @@ impl Session {
 
     /// Whether the field's button is Pin: its key is already on the ring, or none may be added.
     pub(crate) fn is_pin_only(&self) -> bool {
-        let found = || self.run.as_ref()?.find_key(&self.controls.keys.name()?);
-        self.can_pin() && (!self.sections().has(Section::AddKeys) || found().is_some())
+        let existing_key = || self.run.as_ref()?.find_key(&self.controls.keys.name()?);
+        self.can_pin() && (!self.sections().has(Section::AddKeys) || existing_key().is_some())
     }
 
-    pub(crate) fn pin_request(&self, key: &[u8], verb: KeyOperation) -> Option<Request> {
+    pub(crate) fn pin_request(&self, key: &[u8], operation: KeyOperation) -> Option<Request> {
         let run = self.run.as_ref()?;
         // If only the cut-off master may be written to, the console's side of the partition does not matter.
         let beside = if self.can_send_to_pin() {
@@ -40,17 +40,17 @@ impl Session {
         } else {
             cut_off::master(run)
         };
-        let has_map = self.lessons.part_view().is_some_and(|it| it.offers(Control::Pins));
-        let prompt = if has_map {
+        let uses_slot_map = self.lessons.part_view().is_some_and(|it| it.offers(Control::Pins));
+        let prompt = if uses_slot_map {
             mapped_master(run, Slot::of(key), self.console_target())
         } else {
             self.console_target()
         };
         let request =
-            Request::new(run, Origin { beside, prompt }, key, verb, self.controls.pins.value())?;
+            Request::new(run, Origin { beside, prompt }, key, operation, self.controls.pins.value())?;
         let request =
             if self.lessons.pace() == Some(Pace::Wait) { request.paused() } else { request };
-        Some(if verb == KeyOperation::Write && self.controls.pins.waits_for_replica {
+        Some(if operation == KeyOperation::Write && self.controls.pins.waits_for_replica {
             request.with_wait()
         } else {
             request

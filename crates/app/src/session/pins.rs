@@ -51,16 +51,16 @@ pub(super) fn update(session: &mut Session, msg: PinsMessage) {
     }
 }
 
-fn send(session: &mut Session, key: Option<Vec<u8>>, verb: KeyOperation) {
-    let is_allowed = if verb == KeyOperation::Write {
+fn send(session: &mut Session, key: Option<Vec<u8>>, operation: KeyOperation) {
+    let is_allowed = if operation == KeyOperation::Write {
         session.can_write_pin()
     } else {
         session.can_send_to_pin()
     };
-    if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, verb))
+    if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, operation))
     {
-        let front = session.foreground();
-        request.send(&mut session.context(), front);
+        let foreground = session.foreground();
+        request.send(&mut session.context(), foreground);
         session.console.node = None;
     }
 }
@@ -117,6 +117,7 @@ pub(super) fn sync_cut_off(session: &mut Session) -> bool {
     true
 }
 
+/// Pins a key of the master that is cut off. Returns false if there is none, or no write is allowed.
 fn pin_cut_off_key(session: &mut Session) -> bool {
     let run = session.run.as_ref().filter(|_| session.can_write_pin());
     let key = run.and_then(|run| cut_off::key(run, &session.controls.pins));

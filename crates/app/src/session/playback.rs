@@ -24,13 +24,13 @@ impl Session {
             PlaybackMessage::Event(true) => self.cursor().next_event(),
             PlaybackMessage::Event(false) => self.cursor().previous_event(),
             PlaybackMessage::Watch(story) => self.cursor().watch(story),
-            PlaybackMessage::Hold(held) => self.cursor().cx.playback.is_suspended = held,
+            PlaybackMessage::Hold(is_held) => self.cursor().cx.playback.is_suspended = is_held,
             PlaybackMessage::Zoom(zoom) => self.cursor().set_zoom(zoom),
             PlaybackMessage::Start => self.cursor().back_to_start(),
             PlaybackMessage::Seek(to) => self.cursor().seek(to),
             PlaybackMessage::SeekBy(micros) => self.cursor().seek_by(micros),
             PlaybackMessage::SetSpeed(speed) => self.cursor().set_speed(speed),
-            PlaybackMessage::StepSpeed(faster) => self.cursor().set_speed(speed.step(faster)),
+            PlaybackMessage::StepSpeed(is_faster) => self.cursor().set_speed(speed.step(is_faster)),
         }
         // After a rewind, the undo toast and the queued commands refer to the future, so drop them.
         if now(self) < before {

@@ -62,8 +62,8 @@ impl Session {
     }
     /// Whether the files describe a different cluster than the running one. Comments do not count.
     pub fn is_changed(&self) -> bool {
-        let built = self.original_run().map(Run::initial_spec);
-        built.is_some_and(|built| Some(built) != self.editor.parsed().spec.as_ref())
+        let running_spec = self.original_run().map(Run::initial_spec);
+        running_spec.is_some_and(|running_spec| Some(running_spec) != self.editor.parsed().spec.as_ref())
             && !self.editor.is_blank()
     }
     /// The edit of the open config file that can be copied to the other servers' files.
@@ -72,8 +72,8 @@ impl Session {
     }
     /// The guided tour of the open lab, if it has one.
     pub(crate) fn lab_tour(&self) -> Option<Tour> {
-        let ready = &self.labs.get(self.labs.open().lab)?.built_in_name;
-        lab_tours::of(self.run.as_ref()?, ready, &self.editor)
+        let lab_name = &self.labs.get(self.labs.open().lab)?.built_in_name;
+        lab_tours::of(self.run.as_ref()?, lab_name, &self.editor)
     }
     /// Whether the first tour is open. The page then leaves out figures that only an expert reads.
     pub(crate) fn is_in_first_tour(&self) -> bool {
@@ -113,9 +113,9 @@ impl Session {
     pub(crate) fn is_watching_prediction(&self) -> bool {
         self.lesson_state().is_watching_prediction()
     }
-    /// Calls `look` with the run as the open part's checks see it.
-    pub fn with_check_context<T>(&self, look: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
-        self.lesson_state().with_check_context(look)
+    /// Calls `inspect` with the run as the open part's checks see it.
+    pub fn with_check_context<T>(&self, inspect: impl FnOnce(&CheckContext<'_>) -> T) -> Option<T> {
+        self.lesson_state().with_check_context(inspect)
     }
     /// Whether each goal and each rule of the open part holds at the cursor, in that order.
     pub fn checks(&self) -> Option<(Vec<bool>, Vec<bool>)> {
@@ -271,11 +271,11 @@ impl Session {
 
     /// Whether the user has paused playback, so that only Play resumes it.
     pub fn is_paused(&self) -> bool {
-        let waits = self.simulation.awaits_first_action
+        let awaits_user = self.simulation.awaits_first_action
             || self.controls.menu.is_some()
             || self.controls.partition_draft.is_some()
             || self.controls.slot_selection.is_some();
-        !self.playback.playing && !waits
+        !self.playback.playing && !awaits_user
     }
 
     /// Whether a chapter can wait for Next. Lessons have no such button, and other topics no chapters.
@@ -304,8 +304,8 @@ impl Session {
 
     /// The saved run that is being replayed in order to open it, if any.
     pub(super) fn opening_run_ref(&self) -> Option<RunRef> {
-        let Some(Opening::Replaying(playing)) = &self.opening else { return None };
-        if let RecordingOrigin::Saved { run_ref, .. } = playing.origin {
+        let Some(Opening::Replaying(replaying)) = &self.opening else { return None };
+        if let RecordingOrigin::Saved { run_ref, .. } = replaying.origin {
             Some(run_ref)
         } else {
             None
@@ -322,13 +322,13 @@ impl Session {
 
     /// Whether the run on the page is a student's.
     pub(crate) fn shows_hand_in(&self) -> bool {
-        self.sharing.shared_run.as_ref().is_some_and(|guest| guest.student.is_some())
+        self.sharing.shared_run.as_ref().is_some_and(|shared| shared.student.is_some())
     }
 
     /// Whether a run of this visit, with its branches, has too many actions to be saved.
     pub(crate) fn has_unsaved_run(&self) -> bool {
         let is_own_lab =
-            |spot: &RunRef| self.labs.get(spot.lab).is_some_and(|lab| lab.lesson.is_none());
+            |run_ref: &RunRef| self.labs.get(run_ref.lab).is_some_and(|lab| lab.lesson.is_none());
         self.storage.long_runs.iter().any(is_own_lab)
     }
 
@@ -346,8 +346,8 @@ impl Session {
     /// being watched is not copied again.
     pub(crate) fn hides_remedies(&self) -> bool {
         let part = self.lessons.open_lesson().and_then(|(lesson, at)| lesson.parts.get(at.part));
-        let spot = self.lessons.screen.original(&self.labs).unwrap_or(self.labs.open());
-        let visit = self.labs.get(spot.lab).and_then(|lab| lab.lesson.as_ref());
+        let run_ref = self.lessons.screen.original(&self.labs).unwrap_or(self.labs.open());
+        let visit = self.labs.get(run_ref.lab).and_then(|lab| lab.lesson.as_ref());
         part.is_some_and(|it| !matches!(it.task, Task::Read))
             || visit.is_some_and(|it| it.attempt.is_some() || part.is_none() && it.is_unsolved())
             || self.lessons.assignment_withholds_solutions()
@@ -439,19 +439,19 @@ impl Session {
     /// The options of an earlier visit's replay, if they apply to the incident's library.
     pub(crate) fn saved_replay_client(&self) -> Option<&ClientConfig> {
         let saved = self.simulation.application.saved_replay.as_ref()?;
-        let own = self.client_incident().and(self.client())?;
-        (own.preset() == saved.preset() && own != *saved).then_some(saved)
+        let current = self.client_incident().and(self.client())?;
+        (current.preset() == saved.preset() && current != *saved).then_some(saved)
     }
 
     /// The version that the lab was just switched to, if the run before had an incident.
     pub(crate) fn version_to_replay(&self) -> Option<Profile> {
-        let (UserAction::ChangedVersion(_), Transition::OpenRun(spot)) =
+        let (UserAction::ChangedVersion(_), Transition::OpenRun(run_ref)) =
             (self.undo.history.last()?, self.undo.history.undo_transition()?)
         else {
             return None;
         };
         Incident::latest(
-            &self.labs.parked_runs.iter().find(|parked| parked.run_ref == *spot)?.run,
+            &self.labs.parked_runs.iter().find(|parked| parked.run_ref == *run_ref)?.run,
         )?;
         self.run.as_ref()?.initial_spec().profiles().first().copied()
     }

@@ -129,7 +129,7 @@ pub(super) fn on_replay(session: &mut Session, msg: ReplayMessage) {
 
 /// Starts a replay as a step that can be undone.
 fn replay_with(session: &mut Session, change: Change) {
-    let problem = match session.incident() {
+    let error_id = match session.incident() {
         None => "replay-no-incident",
         Some(it) if change == Change::OtherSide && it.fault != Fault::CutOff => "replay-no-sides",
         Some(_) => {
@@ -139,7 +139,7 @@ fn replay_with(session: &mut Session, change: Change) {
             return compute(session, change);
         }
     };
-    session.notice = Some(Notice::InvalidOption(word(session.page.lang, problem)));
+    session.notice = Some(Notice::InvalidOption(word(session.page.lang, error_id)));
 }
 
 fn compute(session: &mut Session, change: Change) {
@@ -213,12 +213,12 @@ fn save_as_run(session: &mut Session) {
 
 fn compare(session: &mut Session) {
     stage(session, false);
-    let (Some(it), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
+    let (Some(open_comparison), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
         return;
     };
-    let Some(options) = compare_options(run, it.incident, &it.change) else { return };
-    let before_fault = Time(it.incident.at.0.saturating_sub(1));
-    if it.is_computing() {
+    let Some(options) = compare_options(run, open_comparison.incident, &open_comparison.change) else { return };
+    let before_fault = Time(open_comparison.incident.at.0.saturating_sub(1));
+    if open_comparison.is_computing() {
         close(session);
     }
     // "What if" copies the cluster at the cursor, so seek to just before the fault.
@@ -259,8 +259,8 @@ pub(super) fn advance(session: &mut Session) {
         comparison.advance(run);
         if !comparison.is_computing() {
             let incident = comparison.incident;
-            let story = incident.story(run).and_then(|own| {
-                run.stories().all().position(|it| (it.node, it.began) == (own.node, own.began))
+            let story = incident.story(run).and_then(|original_story| {
+                run.stories().all().position(|it| (it.node, it.began) == (original_story.node, original_story.began))
             });
             session.playback_handler().restore_narration();
             story.into_iter().for_each(|story| session.playback_handler().open_card(story));
@@ -278,7 +278,7 @@ pub(super) fn advance(session: &mut Session) {
         let is_start =
             |entry: &&Entry| matches!(entry.action(), Some(Action::StartApplication { .. }));
         let start = run.timeline().whole_log().iter().rfind(is_start).cloned();
-        let back = Transition::SwitchBranch {
+        let undo_transition = Transition::SwitchBranch {
             run_instance_id: run.instance_id(),
             to: branch.original,
             hides_previous: true,
@@ -287,7 +287,7 @@ pub(super) fn advance(session: &mut Session) {
             Some((run.timeline().current_branch(), branch.script.skipped));
         session.record_undo_step(
             start.map_or(UserAction::OpenedLab, |entry| UserAction::RunAction(Box::new(entry))),
-            back,
+            undo_transition,
         );
         session.undo.history.hide_toast();
         session.playback_handler().restore_narration();
@@ -320,10 +320,10 @@ pub(super) fn before_message(session: &mut Session, msg: &Message) {
 
 /// Runs after a message. An action ends the comparison, and the run in which it was done continues.
 pub(super) fn after_message(session: &mut Session) {
-    let (Some(it), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
+    let (Some(open_comparison), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
         return;
     };
-    match (it.is_outdated(run), it.is_staged) {
+    match (open_comparison.is_outdated(run), open_comparison.is_staged) {
         (true, true) => save_as_run(session),
         (true, false) => close(session),
         (false, true) if !session.offers_replay() => stage(session, false),

@@ -155,9 +155,9 @@ impl Session {
     }
 
     fn on_build(&mut self, msg: BuildMessage) {
-        let creates = msg == BuildMessage::Create && self.tools.builder.field_error().is_none();
+        let creates_cluster = msg == BuildMessage::Create && self.tools.builder.field_error().is_none();
         // The steps of the lab's own cluster lead back to it, and not to the builder's other layout.
-        let returns = msg == BuildMessage::Steps(CreateStepsMessage::Close)
+        let returns_to_lab = msg == BuildMessage::Steps(CreateStepsMessage::Close)
             && self.tools.builder.steps().is_some_and(|it| it.is_of_lab());
         self.navigation.open(Topic::Build);
         if matches!(msg, BuildMessage::Steps(_)) {
@@ -165,9 +165,9 @@ impl Session {
         }
         let (builder, mut cx) = self.builder();
         builder.update(msg, &mut cx);
-        if creates {
+        if creates_cluster {
             self.create_cluster();
-        } else if returns {
+        } else if returns_to_lab {
             self.leave_builder();
             self.page.open.console = std::mem::take(&mut self.controls.card.left_console);
         }

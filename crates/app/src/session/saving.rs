@@ -26,23 +26,23 @@ impl Session {
     /// Copies the open lab's files, run and undo history into the in-memory lab store.
     pub(crate) fn update_lab_store(&mut self) {
         self.set_bookmark();
-        let (spot, date) = (self.labs.open(), self.labs.date());
+        let (run_ref, date) = (self.labs.open(), self.labs.date());
         let run = self.simulation.replays.hidden_original().or(self.run.as_ref());
-        let saved = run.and_then(|run| to_saved_run(run, spot.run, date));
+        let saved = run.and_then(|run| to_saved_run(run, run_ref.run, date));
         if let Some(run) = run {
             let lost_branches = |saved: &SavedRun| {
                 saved.branches.is_empty() && 1 < run.timeline().branch_views().count()
             };
-            self.storage.long_runs.retain(|other| *other != spot);
-            self.storage.long_runs.extend(saved.as_ref().is_none_or(lost_branches).then_some(spot));
+            self.storage.long_runs.retain(|other| *other != run_ref);
+            self.storage.long_runs.extend(saved.as_ref().is_none_or(lost_branches).then_some(run_ref));
         }
-        let past = self
+        let undo_text = self
             .undo
             .other_labs
-            .get(&self.undo.history, spot.lab)
+            .get(&self.undo.history, run_ref.lab)
             .map(UndoHistory::to_text)
             .unwrap_or_default();
-        self.labs.write(spot.lab, self.editor.files(), past, saved);
+        self.labs.write(run_ref.lab, self.editor.files(), undo_text, saved);
     }
 
     fn set_bookmark(&mut self) {
@@ -139,16 +139,16 @@ impl Session {
     fn load_lab(&mut self, id: LabId, saved: Option<SavedLab>) {
         if id == self.labs.open().lab && self.labs.get(id).is_some() {
             self.update_lab_store();
-            let theirs = saved.as_ref().filter(|saved| saved.deleted_at.is_none());
-            let pair = theirs.zip(self.labs.get(id));
-            if pair.is_some_and(|(theirs, mine)| has_same_work(&theirs.lab, mine)) {
+            let stored = saved.as_ref().filter(|saved| saved.deleted_at.is_none());
+            let pair = stored.zip(self.labs.get(id));
+            if pair.is_some_and(|(stored, in_memory)| has_same_work(&stored.lab, in_memory)) {
                 return;
             }
             self.fork_open_lab();
         }
         // Runs and undo steps in memory belong to the previous copy, and would overwrite this one.
         self.undo.other_labs.remove(id);
-        self.labs.parked_runs.retain(|away| away.run_ref.lab != id);
+        self.labs.parked_runs.retain(|parked| parked.run_ref.lab != id);
         self.labs.put(id, None);
         self.trash.remove(id);
         match saved {
@@ -157,20 +157,20 @@ impl Session {
             None => {}
         }
         self.labs.distinguish_open_lab_from(id);
-        if let Some(spot) = self.opening_run_ref().filter(|spot| spot.lab == id) {
+        if let Some(opening_run) = self.opening_run_ref().filter(|opening_run| opening_run.lab == id) {
             self.close_opening();
-            self.go_to(spot);
+            self.go_to(opening_run);
         }
     }
 
     /// Moves the open lab to a new id, because another browser tab has changed the lab under the old one.
     fn fork_open_lab(&mut self) {
-        let (id, own) = (self.labs.open().lab, self.labs.allocate_id());
-        let mine = self.labs.get(id).cloned();
-        self.labs.put(own, mine);
-        self.labs.renumber(id, own);
-        self.undo.other_labs.renumber(&mut self.undo.history, id, own);
-        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, own.0));
+        let (id, new_id) = (self.labs.open().lab, self.labs.allocate_id());
+        let open_lab = self.labs.get(id).cloned();
+        self.labs.put(new_id, open_lab);
+        self.labs.renumber(id, new_id);
+        self.undo.other_labs.renumber(&mut self.undo.history, id, new_id);
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, new_id.0));
     }
 
     pub(super) fn on_storage(&mut self, msg: StorageMessage) {
@@ -245,8 +245,8 @@ impl Session {
     /// Handles a message from the list of labs.
     pub(crate) fn on_lab_store_message(&mut self, msg: LabStoreMessage) {
         match msg {
-            LabStoreMessage::List(listed) => {
-                (self.labs.is_list_open, self.storage.imported) = (listed, None)
+            LabStoreMessage::List(is_open) => {
+                (self.labs.is_list_open, self.storage.imported) = (is_open, None)
             }
             LabStoreMessage::Open(lab) => self.go_to_lab(lab, HistoryUpdate::Push),
             LabStoreMessage::Return(lab) if self.labs.get(lab).is_none() => {
@@ -256,7 +256,7 @@ impl Session {
                     .push(Effect::UpdateHistory(HistoryUpdate::Replace, self.labs.open().lab.0));
             }
             LabStoreMessage::Return(lab) => self.go_to_lab(lab, HistoryUpdate::Replace),
-            LabStoreMessage::OpenRun(spot) => self.go_to_run(spot, HistoryUpdate::Push),
+            LabStoreMessage::OpenRun(run_ref) => self.go_to_run(run_ref, HistoryUpdate::Push),
             LabStoreMessage::Rename(id, name) => {
                 let name = name.trim().to_owned();
                 if let Some(before) = self.rename_lab(id, name.clone()) {
@@ -272,30 +272,30 @@ impl Session {
         }
     }
 
-    fn go_to_lab(&mut self, lab: LabId, visit: HistoryUpdate) {
-        let away = self.labs.parked_runs.iter().rev().find(|away| away.run_ref.lab == lab);
+    fn go_to_lab(&mut self, lab: LabId, history_update: HistoryUpdate) {
+        let parked = self.labs.parked_runs.iter().rev().find(|parked| parked.run_ref.lab == lab);
         let last = self.labs.get(lab).and_then(|lab| lab.runs.last());
-        let run = away.map(|away| away.run_ref.run).or(last.map(|run| run.number)).unwrap_or(0);
-        self.go_to_run(RunRef { lab, run }, visit);
+        let run = parked.map(|parked| parked.run_ref.run).or(last.map(|run| run.number)).unwrap_or(0);
+        self.go_to_run(RunRef { lab, run }, history_update);
         crate::learning::flow::design::prepare_saved(self, lab);
     }
 
-    fn go_to_run(&mut self, spot: RunRef, visit: HistoryUpdate) {
+    fn go_to_run(&mut self, run_ref: RunRef, history_update: HistoryUpdate) {
         self.labs.is_list_open = false;
         self.leave_builder();
         let before = self.labs.open();
-        if spot == before || self.labs.get(spot.lab).is_none() {
+        if run_ref == before || self.labs.get(run_ref.lab).is_none() {
             return;
         }
-        self.go_to(spot);
+        self.go_to(run_ref);
         self.effects.push(Effect::Focus("stage"));
-        if spot.lab == before.lab {
+        if run_ref.lab == before.lab {
             self.record_undo_step(UserAction::OpenedLab, Transition::OpenRun(before));
         } else if !self.is_watching_remedy() {
             self.record_lab_switch(before);
         }
-        if visit == HistoryUpdate::Push {
-            self.effects.push(Effect::UpdateHistory(visit, spot.lab.0));
+        if history_update == HistoryUpdate::Push {
+            self.effects.push(Effect::UpdateHistory(history_update, run_ref.lab.0));
         }
     }
 
@@ -324,13 +324,13 @@ impl Session {
     /// Puts a lab in the lab store, or with `None` moves it to the trash; it is never in both. Returns what the lab
     /// store held before.
     fn store_lab(&mut self, id: LabId, lab: Option<Lab>) -> Option<Lab> {
-        let comes_back = lab.is_some();
-        if comes_back {
+        let is_restored = lab.is_some();
+        if is_restored {
             self.trash.remove(id);
         }
         let before = self.labs.put(id, lab);
-        if let Some(gone) = before.as_ref().filter(|_| !comes_back)
-            && self.trash.add(id, gone, self.labs.date())
+        if let Some(deleted) = before.as_ref().filter(|_| !is_restored)
+            && self.trash.add(id, deleted, self.labs.date())
         {
             self.empty_trash();
         }
@@ -357,9 +357,9 @@ impl Session {
         lab.is_hand_in = false;
         let copy = self.labs.allocate_id();
         lab.name_ordinal = self.labs.name_ordinal(copy, &lab);
-        let mut past = UndoHistory::read(&lab.undo_history);
-        past.renumber(id, copy);
-        lab.undo_history = past.to_text();
+        let mut history = UndoHistory::read(&lab.undo_history);
+        history.renumber(id, copy);
+        lab.undo_history = history.to_text();
         self.labs.put(copy, Some(lab));
         self.persist_lab(copy);
         let open = self.labs.open();
@@ -377,9 +377,9 @@ impl Session {
         }
         // Another tab may have restored and changed it since.
         let lab = lab.map(|lab| self.labs.get(id).cloned().unwrap_or(lab));
-        let comes_back = lab.is_some();
+        let is_restored = lab.is_some();
         let before = self.store_lab(id, lab);
-        if comes_back && open != self.labs.open() {
+        if is_restored && open != self.labs.open() {
             self.go_to(open);
         }
         before

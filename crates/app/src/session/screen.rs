@@ -39,8 +39,8 @@ pub(super) fn options(session: &Session) -> ScreenOptions {
     } else if let Some(tabs) = session.navigation.allowed_tabs {
         options.tabs = tabs.iter().filter(|tab| options.tabs.has(*tab)).collect();
         options.whole_tabs = options.tabs;
-        let unnamed = [Section::Links, Section::KeepWriting];
-        options.sections = tabs.iter().flat_map(sections_of).chain(unnamed).collect();
+        let without_tab = [Section::Links, Section::KeepWriting];
+        options.sections = tabs.iter().flat_map(sections_of).chain(without_tab).collect();
     } else if options.tabs.is_empty() {
         // The node menu keeps all its actions, but there is no panel to list the keys of a clicked dot.
         let in_menu = [ControlTab::Nodes, ControlTab::Failures].into_iter().flat_map(sections_of);
@@ -60,14 +60,14 @@ fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView
     if !matches!(session.navigation.topic, Topic::Failover | Topic::WhatIf) {
         return;
     }
-    let class = &session.lessons;
+    let lesson_state = &session.lessons;
     options.has_status = part.picture.is_none()
         && !crate::learning::flow::design::shows_board(session)
-        && !class.hides_replicas()
-        && !class.awaits_answer()
-        && !class.has_graded_questions();
+        && !lesson_state.hides_replicas()
+        && !lesson_state.awaits_answer()
+        && !lesson_state.has_graded_questions();
     options.has_undo =
-        class.active.iter().any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
+        lesson_state.active.iter().any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
     options.has_timeline &= part.offers(Control::Timeline);
     options.has_prompt &= part.offers(Control::Prompt);
     options.has_views &= part.offers(Control::Views);

@@ -86,35 +86,35 @@ impl Session {
 
     /// Creates the session at page load. It opens the link in the address, else the lab that was open last, else the
     /// default lab with its cluster formed and playback waiting. An embed opens what its author chose.
-    pub fn start(kept: &BrowserState, page: Page) -> Session {
-        if let Some(article) = &kept.article {
-            return Session::in_article(article, kept, page);
+    pub fn start(stored: &BrowserState, page: Page) -> Session {
+        if let Some(article) = &stored.article {
+            return Session::in_article(article, stored, page);
         }
-        let mut session = Session::empty(page, LabStore::new(kept));
-        session.storage = Storage::new(&kept.local_storage, kept.tab_id);
-        super::bar::restore(&mut session, kept);
-        session.controls.keys = KeysPanel::restore(kept);
-        session.controls.pins = Pins::restore(kept);
-        session.sharing.embed_draft = EmbedDraft::restore(kept);
-        session.learning.challenges = Challenges::restore(kept);
-        session.learning.tour = TourState::restore(kept);
-        session.playback.seen_chapters = SeenChapters::restore(kept);
-        session.controls.hashing = Hashing::restore(kept);
-        session.tools.builder = Builder::restore(kept);
-        session.tools.what_if = WhatIf::restore(kept);
-        session.simulation.application = ApplicationPanel::restore(kept);
-        session.classroom = Classroom::of(kept);
-        session.exercise_draft = ExerciseDraft::of(kept);
+        let mut session = Session::empty(page, LabStore::new(stored));
+        session.storage = Storage::new(&stored.local_storage, stored.tab_id);
+        super::bar::restore(&mut session, stored);
+        session.controls.keys = KeysPanel::restore(stored);
+        session.controls.pins = Pins::restore(stored);
+        session.sharing.embed_draft = EmbedDraft::restore(stored);
+        session.learning.challenges = Challenges::restore(stored);
+        session.learning.tour = TourState::restore(stored);
+        session.playback.seen_chapters = SeenChapters::restore(stored);
+        session.controls.hashing = Hashing::restore(stored);
+        session.tools.builder = Builder::restore(stored);
+        session.tools.what_if = WhatIf::restore(stored);
+        session.simulation.application = ApplicationPanel::restore(stored);
+        session.classroom = Classroom::of(stored);
+        session.exercise_draft = ExerciseDraft::of(stored);
         session.load_records(&BTreeMap::new());
         session.resume_classroom();
-        session.lessons.restore(kept);
-        session.has_chosen_language = kept.local_storage.contains_key("lang");
-        let speed = kept.local_storage.get("speed").map(|kept| PlaybackSpeed::from_stored(kept));
+        session.lessons.restore(stored);
+        session.has_chosen_language = stored.local_storage.contains_key("lang");
+        let speed = stored.local_storage.get("speed").map(|stored| PlaybackSpeed::from_stored(stored));
         session.playback.speed = speed.unwrap_or_default();
-        let last = session.last_open(kept);
-        match (&kept.link, last) {
+        let last = session.last_open(stored);
+        match (&stored.link, last) {
             (Some(link), _) => session.open_recording(link),
-            (None, Some(spot)) => session.go_to(spot),
+            (None, Some(run_to_open)) => session.go_to(run_to_open),
             (None, None) => {}
         }
         session.replay_immediately();
@@ -124,7 +124,7 @@ impl Session {
             session.notice = notice;
         }
         let open = last.filter(|_| session.is_opening()).unwrap_or(session.labs.open());
-        if kept.link.is_none() && kept.lab != Some(open.lab.0) {
+        if stored.link.is_none() && stored.lab != Some(open.lab.0) {
             session.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, open.lab.0));
         }
         session
@@ -262,55 +262,55 @@ impl Session {
 
     /// The run to reopen: the one that this tab had open, or else the latest of any tab. A run in which the page
     /// crashed or hung is not reopened automatically.
-    fn last_open(&mut self, kept: &BrowserState) -> Option<RunRef> {
-        let noted = |key: &str| kept.session_storage.contains_key(key);
-        let has_crashed = noted("trial") || noted(super::opening::REPLAYING_KEY);
+    fn last_open(&mut self, stored: &BrowserState) -> Option<RunRef> {
+        let has_flag = |key: &str| stored.session_storage.contains_key(key);
+        let has_crashed = has_flag("trial") || has_flag(super::opening::REPLAYING_KEY);
         for key in
-            ["trial", super::opening::REPLAYING_KEY, "fresh"].into_iter().filter(|key| noted(key))
+            ["trial", super::opening::REPLAYING_KEY, "fresh"].into_iter().filter(|key| has_flag(key))
         {
             self.effects.push(Effect::SetTabValue { key: key.into(), value: None });
         }
         let open: Option<OpenLab> =
-            kept.session_storage.get("open").and_then(|it| from_json(it).ok());
-        let (mut spot, noted_spot) = (None, open.as_ref().map(|open| open.run_ref));
+            stored.session_storage.get("open").and_then(|it| from_json(it).ok());
+        let (mut run_to_open, tab_run) = (None, open.as_ref().map(|open| open.run_ref));
         if let Some(OpenLab { run_ref: open, lab, shared_run }) = open {
             self.sharing.restored_shared_run = shared_run.map(|shared_run| (open, shared_run));
             if let Some(lab) = lab {
                 self.labs.put(open.lab, Some(lab));
             }
             // The browser's history entry names its lab, which takes precedence.
-            spot = Some(open).filter(|open| kept.lab.is_none_or(|lab| LabId(lab) == open.lab));
+            run_to_open = Some(open).filter(|open| stored.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
-        last_moment::restore(&mut self.labs, kept);
-        if let Some(left) = noted_spot.filter(|_| !has_crashed && !noted("fresh")) {
+        last_moment::restore(&mut self.labs, stored);
+        if let Some(previous_run) = tab_run.filter(|_| !has_crashed && !has_flag("fresh")) {
             // The address may lead to another lab.
-            self.labs.save_snapshot(left.lab, &mut self.effects);
+            self.labs.save_snapshot(previous_run.lab, &mut self.effects);
         }
-        let of_step = || self.labs.last_run(LabId(kept.lab?));
-        let known = |spot: &RunRef| self.labs.get(spot.lab).is_some();
-        let spot = spot
-            .filter(known)
-            .or_else(of_step)
-            .or(noted_spot.filter(known))
+        let of_history_entry = || self.labs.last_run(LabId(stored.lab?));
+        let exists = |run_to_open: &RunRef| self.labs.get(run_to_open.lab).is_some();
+        let run_to_open = run_to_open
+            .filter(exists)
+            .or_else(of_history_entry)
+            .or(tab_run.filter(exists))
             .or_else(|| self.labs.latest_run())?;
         if has_crashed {
             self.notice = Some(Notice::Crashed);
-            self.labs.mark_crashed(spot);
-            self.persist_lab(spot.lab);
+            self.labs.mark_crashed(run_to_open);
+            self.persist_lab(run_to_open.lab);
         }
-        (!has_crashed && !noted("fresh")).then_some(spot)
+        (!has_crashed && !has_flag("fresh")).then_some(run_to_open)
     }
 
     /// Creates the session of an embed: the moment in its link, or else a formed cluster with playback waiting.
-    fn in_article(article: &Article, kept: &BrowserState, page: Page) -> Session {
-        let nothing =
-            BrowserState { date: kept.date, tab_id: kept.tab_id, ..BrowserState::default() };
-        let mut session = Session::empty(page, LabStore::new(&nothing));
+    fn in_article(article: &Article, stored: &BrowserState, page: Page) -> Session {
+        let empty_state =
+            BrowserState { date: stored.date, tab_id: stored.tab_id, ..BrowserState::default() };
+        let mut session = Session::empty(page, LabStore::new(&empty_state));
         session.has_chosen_language = article.lang.is_some();
         session.embed.article = Some(article.clone());
-        session.load_embed_work(kept);
+        session.load_embed_work(stored);
         session.learning.tour.is_shown = article.shows_steps;
-        if let Some(link) = &kept.link {
+        if let Some(link) = &stored.link {
             session.open_recording(link);
             session.replay_immediately();
         }
@@ -318,9 +318,9 @@ impl Session {
         if needs_lab && article.lab == EMPTY_LAB {
             session.begin_empty(ServerChoice::Image);
         } else if needs_lab {
-            let project = labs::find(&article.lab);
-            session.begin_built_in_lab(project.unwrap_or(&LABS[0]));
-            if project.is_none() && !article.lab.is_empty() {
+            let built_in = labs::find(&article.lab);
+            session.begin_built_in_lab(built_in.unwrap_or(&LABS[0]));
+            if built_in.is_none() && !article.lab.is_empty() {
                 session.notice = Some(Notice::NoSuchLab(article.lab.clone()));
             }
         }
@@ -363,10 +363,10 @@ impl Session {
         address: Option<Vec<(String, String)>>,
     ) -> Option<Session> {
         const MAX_PIECES: usize = 200;
-        let kept = BrowserState { link: link.map(str::to_owned), ..BrowserState::default() };
+        let stored = BrowserState { link: link.map(str::to_owned), ..BrowserState::default() };
         let mut session = Session::in_article(
             article,
-            &kept,
+            &stored,
             Page { stage_size, lang: self.page.lang, ..Page::default() },
         );
         session.lessons.loaded_library.clone_from(&self.lessons.loaded_library);

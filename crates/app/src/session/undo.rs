@@ -18,7 +18,7 @@ use slotlab_ui_protocol::messages::{
 impl Session {
     /// Marks the run's position before a message. `None` for messages that are not user actions, such as frames.
     pub(crate) fn mark(&self, msg: &Message) -> Option<RunMark> {
-        let may = match msg {
+        let is_undoable = match msg {
             Message::Frame { .. }
             | Message::Browser(BrowserMessage::Resized { .. })
             | Message::Undo(_)
@@ -27,35 +27,35 @@ impl Session {
                 LessonScreenMessage::PresentNext | LessonScreenMessage::PresentBack,
             )
             | Message::Navigate(Navigation::Return(..)) => false,
-            Message::Lessons(step) => step.is_user_action(),
+            Message::Lessons(lesson_msg) => lesson_msg.is_user_action(),
             _ => true,
         };
-        self.run.as_ref().filter(|_| may).map(|run| run.mark())
+        self.run.as_ref().filter(|_| is_undoable).map(|run| run.mark())
     }
 
     /// Records what a message did to the run since the mark `before`, so that it can be undone.
     pub(super) fn record_run_change(&mut self, before: Option<RunMark>) {
         let (Some(mark), Some(run)) = (before, &self.run) else { return };
-        let Some((entry, parted)) = run.change_since(&mark) else { return };
+        let Some((entry, forked_from)) = run.change_since(&mark) else { return };
         let run_instance_id = run.instance_id();
-        let back = |to| Transition::SwitchBranch { run_instance_id, to, hides_previous: true };
-        let way = parted.map_or(Transition::RevertSince(mark), back);
+        let switch_back = |to| Transition::SwitchBranch { run_instance_id, to, hides_previous: true };
+        let transition = forked_from.map_or(Transition::RevertSince(mark), switch_back);
         let entry = entry.map(|entry| UserAction::RunAction(Box::new(entry.clone())));
-        let begun = self.controls.migration.as_mut().and_then(SlotMigration::take_start);
+        let started_move = self.controls.migration.as_mut().and_then(SlotMigration::take_start);
         match entry
-            .map(|entry| begun.map_or(entry, |(slots, to)| UserAction::MovedSlots { slots, to }))
+            .map(|entry| started_move.map_or(entry, |(slots, to)| UserAction::MovedSlots { slots, to }))
         {
-            Some(action) => self.record_undo_step(action, way),
+            Some(action) => self.record_undo_step(action, transition),
             // Read-only commands leave nothing to undo.
             None => {
                 if self.lessons.active.is_some() {
-                    crate::learning::flow::undo::record_read(self, mark, way);
+                    crate::learning::flow::undo::record_read(self, mark, transition);
                 }
                 // After another read in the past, keep the toast that leads out of the past.
-                let stays =
+                let kept_toast =
                     self.undo.history.toast().filter(|_| self.undo.history.sent_command_in_past());
-                let waits = self.is_busy().then_some(UndoToast::SentWhilePaused);
-                let toast = parted.map(UndoToast::Forked).or(stays).or(waits);
+                let waiting_toast = self.is_busy().then_some(UndoToast::SentWhilePaused);
+                let toast = forked_from.map(UndoToast::Forked).or(kept_toast).or(waiting_toast);
                 self.undo.history.toast = toast.map(|toast| (toast, self.labs.date()));
                 self.labs.schedule_save();
             }
@@ -76,10 +76,10 @@ impl Session {
         // Undo reverts a replay first, so close the replay before a later step is recorded.
         super::replay::close(self);
         self.simulation.replays.undone.clear();
-        if let Some(guest) =
+        if let Some(shared) =
             self.sharing.shared_run.as_mut().filter(|_| action != UserAction::OpenedLab)
         {
-            guest.shows_notice = false;
+            shared.shows_notice = false;
         }
         self.undo.history.record(
             UndoStep { action, transition },
@@ -91,10 +91,10 @@ impl Session {
 
     pub(super) fn switch_branch(&mut self, branch: BranchId) {
         let Some(run) = &mut self.run else { return };
-        let (from, life) = (run.timeline().current_branch(), run.instance_id());
+        let (from, run_id) = (run.timeline().current_branch(), run.instance_id());
         if from != branch && run.switch(branch) {
             self.playback.pause();
-            self.record_branch_switch(branch, from, life);
+            self.record_branch_switch(branch, from, run_id);
             self.refresh_after_history_change();
         }
     }
@@ -127,9 +127,9 @@ impl Session {
 
     /// Records a change of the files from `before`. Consecutive edits of one file are merged into one undo step.
     pub(super) fn record_file_change(&mut self, action: UserAction, before: Editor) {
-        let goes_on = matches!(action, UserAction::EditedFile(_))
+        let edits_same_file = matches!(action, UserAction::EditedFile(_))
             && self.undo.history.last() == Some(&action);
-        if goes_on && self.undo.history.can_extend() {
+        if edits_same_file && self.undo.history.can_extend() {
             return self.labs.schedule_save();
         }
         self.record_undo_step(action, Transition::RestoreFiles(Box::new(before.snapshot())));
@@ -140,11 +140,11 @@ impl Session {
             return;
         }
         let Some(UndoStep { action, transition }) = self.undo.history.done.pop() else { return };
-        let ran = self.playback.playing;
+        let was_playing = self.playback.playing;
         let Some((transition, is_behind)) = self.apply_transition(transition) else {
             return self.undo.history.done.clear();
         };
-        self.playback.play_if(ran);
+        self.playback.play_if(was_playing);
         self.undo.history.undone.push(UndoStep { action, transition });
         self.undo.history.toast = Some((UndoToast::Undone { is_behind }, self.labs.date()));
         self.refresh_after_history_change();
@@ -155,11 +155,11 @@ impl Session {
             return;
         }
         let Some(UndoStep { action, transition }) = self.undo.history.undone.pop() else { return };
-        let ran = self.playback.playing;
+        let was_playing = self.playback.playing;
         let Some((transition, _)) = self.apply_transition(transition) else {
             return self.undo.history.undone.clear();
         };
-        self.playback.play_if(ran);
+        self.playback.play_if(was_playing);
         self.undo.history.done.push(UndoStep { action, transition });
         self.undo.history.toast = Some((UndoToast::Redone, self.labs.date()));
         self.refresh_after_history_change();
@@ -179,37 +179,37 @@ impl Session {
 
     /// Applies a transition. Returns its inverse, and whether the run could not reach the same time again. `None` if it
     /// cannot be applied: the run had too many branches to be saved, or another version of Slotlab saved it.
-    fn apply_transition(&mut self, way: Transition) -> Option<(Transition, bool)> {
+    fn apply_transition(&mut self, transition: Transition) -> Option<(Transition, bool)> {
         let open = self.labs.open();
-        Some(match way {
+        Some(match transition {
             Transition::RevertSince(mark) => {
                 let run =
                     self.run.as_mut().filter(|run| run.instance_id() == mark.run_instance_id())?;
                 let (run_instance_id, to) = (run.instance_id(), run.timeline().current_branch());
-                let arrived = run.undo_since(&mark);
-                (Transition::SwitchBranch { run_instance_id, to, hides_previous: true }, !arrived)
+                let has_reached_time = run.undo_since(&mark);
+                (Transition::SwitchBranch { run_instance_id, to, hides_previous: true }, !has_reached_time)
             }
             Transition::SwitchBranch { run_instance_id, to, hides_previous } => {
                 let run = self.run.as_mut().filter(|run| run.instance_id() == run_instance_id)?;
-                let here = run.timeline().current_branch();
+                let previous_branch = run.timeline().current_branch();
                 if !hides_previous && !run.undone_branches.contains(&to) {
                     run.switch(to);
                     return Some((
-                        Transition::SwitchBranch { run_instance_id, to: here, hides_previous },
+                        Transition::SwitchBranch { run_instance_id, to: previous_branch, hides_previous },
                         false,
                     ));
                 }
-                let (arrived, hides_previous) = run.switch_at_current_time(to, hides_previous);
-                (Transition::SwitchBranch { run_instance_id, to: here, hides_previous }, !arrived)
+                let (has_reached_time, hides_previous) = run.switch_at_current_time(to, hides_previous);
+                (Transition::SwitchBranch { run_instance_id, to: previous_branch, hides_previous }, !has_reached_time)
             }
-            Transition::OpenRun(spot) => {
-                self.go_back_to(spot);
+            Transition::OpenRun(run_ref) => {
+                self.go_back_to(run_ref);
                 (Transition::OpenRun(open), false)
             }
             Transition::RestoreFiles(snapshot) => {
-                let now = self.editor.snapshot();
+                let current_files = self.editor.snapshot();
                 self.editor = self.editor.replaced_by(Editor::of(*snapshot));
-                (Transition::RestoreFiles(Box::new(now)), false)
+                (Transition::RestoreFiles(Box::new(current_files)), false)
             }
             Transition::RestoreName(id, name) => {
                 (Transition::RestoreName(id, self.rename_lab(id, name)?), false)
@@ -240,9 +240,9 @@ impl Session {
     }
 
     /// Returns to a run that was open before. A lab that is gone was unused, so a fresh one opens instead.
-    fn go_back_to(&mut self, spot: RunRef) {
-        match self.labs.get(spot.lab) {
-            Some(_) => self.go_to(spot),
+    fn go_back_to(&mut self, run_ref: RunRef) {
+        match self.labs.get(run_ref.lab) {
+            Some(_) => self.go_to(run_ref),
             None => _ = self.begin_built_in_lab(&LABS[0]),
         }
     }
@@ -269,10 +269,10 @@ impl Session {
             }
             _ => return false,
         };
-        let waits = self.run.as_mut().is_some_and(|run| run.request_branch(branch));
-        if waits {
+        let is_pending = self.run.as_mut().is_some_and(|run| run.request_branch(branch));
+        if is_pending {
             self.simulation.deferred_message = Some(msg.clone());
         }
-        waits
+        is_pending
     }
 }

@@ -53,7 +53,7 @@ impl Session {
 
     /// Routes the message, and carries out what follows from it. Returns the position to which Undo reverts all that.
     fn apply_message(&mut self, msg: Message, before: Before) -> Option<RunMark> {
-        let seeks = matches!(msg, Message::Playback(PlaybackMessage::Seek(_)));
+        let is_seek = matches!(msg, Message::Playback(PlaybackMessage::Seek(_)));
         let moves_client = matches!(msg, Message::Operation(OperationMessage::ClientBehind(_)));
         self.route(msg);
         // On a phone the files and the console share the same space.
@@ -69,7 +69,7 @@ impl Session {
         if before.files_revision != self.editor.revision() && self.can_edit_hosts() {
             self.run.iter_mut().for_each(|run| run.declare_hosts(self.editor.files()));
         }
-        self.console_handler().enforce_limits(seeks);
+        self.console_handler().enforce_limits(is_seek);
         self.console_handler().open_panel_for_long_reply();
         replay::after_message(self);
         mark

@@ -37,14 +37,14 @@ impl Session {
     pub(super) fn watch_copy(&mut self, mut run: Run, title: String) {
         let Some(return_to) = self.leave_run() else { return };
         self.new_lab(Files::new());
-        let spot = self.labs.open();
-        self.labs.rename(spot.lab, title.clone());
-        self.labs.get_mut(spot.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
+        let copy_ref = self.labs.open();
+        self.labs.rename(copy_ref.lab, title.clone());
+        self.labs.get_mut(copy_ref.lab).into_iter().for_each(|lab| lab.is_hand_in = true);
         let (action_count, at) = (run.timeline().applied_actions().len(), run.world().now());
         let has_client =
             self.controls.diagnosis.copy_start.is_none() && run.last_application(at).is_some();
         run.seek(self.controls.diagnosis.copy_start.unwrap_or(run.zero()));
-        self.enter_run(spot, run);
+        self.enter_run(copy_ref, run);
 
         self.sharing.shared_run = Some(SharedRun {
             action_count,
@@ -54,12 +54,12 @@ impl Session {
             shows_notice: true,
             student: None,
         });
-        self.tools.what_if.watching = Some(Watching { title, copy: spot.lab, return_to });
+        self.tools.what_if.watching = Some(Watching { title, copy: copy_ref.lab, return_to });
         self.navigation.open(Topic::Failover);
         if has_client {
             self.navigation.show_cluster(StageKind::Requests);
         }
-        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, spot.lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, copy_ref.lab.0));
         self.play_from_cursor();
     }
 
@@ -98,7 +98,7 @@ impl Session {
 
     /// If the opened run is a student's, rewinds it and plays it from the start.
     pub(super) fn watch_from_start(&mut self) {
-        let (Some(student), Some(run), Some(guest)) =
+        let (Some(student), Some(run), Some(shared)) =
             (self.classroom.watched_student.take(), &mut self.run, &mut self.sharing.shared_run)
         else {
             return;
@@ -106,8 +106,8 @@ impl Session {
         if let Some(lab) = self.labs.get_mut(self.labs.open().lab) {
             lab.is_hand_in = true;
         }
-        guest.student = Some(student);
-        guest.previous_lab = self.classroom.lab_before_watching.or(guest.previous_lab);
+        shared.student = Some(student);
+        shared.previous_lab = self.classroom.lab_before_watching.or(shared.previous_lab);
         run.seek(run.zero());
         self.play_from_cursor();
     }

@@ -28,44 +28,44 @@ pub(crate) fn is_cut_off(run: &Run, container: ContainerIx) -> bool {
         .any(|cut| is_split(&cut) && cut.cut_off.contains(&container))
 }
 
-fn is_split(cut: &NetworkPartition) -> bool {
-    cut.scope == Scope::Others && cut.effect == Some(PartitionEffect::Block)
+fn is_split(partition: &NetworkPartition) -> bool {
+    partition.scope == Scope::Others && partition.effect == Some(PartitionEffect::Block)
 }
 
 /// The time at which the user created this partition.
-pub(crate) fn cut_since(run: &Run, cut: &NetworkPartition) -> Option<Time> {
+pub(crate) fn cut_since(run: &Run, partition: &NetworkPartition) -> Option<Time> {
     let mut actions = run.timeline().applied_actions().iter().rev();
-    let is_cut = |action: &Action| matches!(action, Action::Rule(it) if NetworkPartition::of(it).as_ref() == Some(cut));
-    actions.find(|(_, action)| is_cut(action)).map(|(at, _)| *at)
+    let creates_it = |action: &Action| matches!(action, Action::Rule(it) if NetworkPartition::of(it).as_ref() == Some(partition));
+    actions.find(|(_, action)| creates_it(action)).map(|(at, _)| *at)
 }
 
 /// The node that a client on one side talks to: a master if there is one.
 pub(crate) fn entry_node(
     run: &Run,
-    cut: &NetworkPartition,
+    partition: &NetworkPartition,
     is_behind: bool,
 ) -> Option<ContainerIx> {
-    let side = run.world().nodes().filter(|(ix, _)| cut.cut_off.contains(ix) == is_behind);
+    let side = run.world().nodes().filter(|(ix, _)| partition.cut_off.contains(ix) == is_behind);
     side.min_by_key(|(_, node)| node.cluster().me().slots().is_empty()).map(|(ix, _)| ix)
 }
 
 /// Whether the console's foreground program runs behind the partition.
 pub(crate) fn is_behind_partition(
     run: &Run,
-    cut: &NetworkPartition,
-    front: Option<Foreground>,
+    partition: &NetworkPartition,
+    foreground: Option<Foreground>,
 ) -> bool {
-    let place = match front {
+    let place = match foreground {
         Some(Foreground::Cli(client)) => run.places.get(&client).copied(),
         Some(Foreground::Shell(place)) => Some(place),
         Some(Foreground::NewCli(_)) | None => None,
     };
-    matches!(place, Some(Place::Container(ix)) if cut.cut_off.contains(&ix))
+    matches!(place, Some(Place::Container(ix)) if partition.cut_off.contains(&ix))
 }
 
 /// The node beside which the client runs, if it is behind the partition.
-pub(crate) fn node_beside(run: &Run, front: Option<Foreground>) -> Option<ContainerIx> {
-    entry_node(run, &partition(run).filter(|cut| is_behind_partition(run, cut, front))?, true)
+pub(crate) fn node_beside(run: &Run, foreground: Option<Foreground>) -> Option<ContainerIx> {
+    entry_node(run, &partition(run).filter(|cut| is_behind_partition(run, cut, foreground))?, true)
 }
 
 /// Moves a running application, and opens a prompt if the side is behind the partition. Returns the node there.

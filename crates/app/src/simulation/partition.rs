@@ -51,10 +51,10 @@ impl NetworkPartition {
     }
     /// Returns the network rule that implements this partition.
     pub fn rule(&self) -> Rule {
-        let behind = || self.cut_off.iter().copied();
+        let cut_off_nodes = || self.cut_off.iter().copied();
         let (these, others) = match self.scope {
-            Scope::Others => (PlaceSet::of(behind()), PlaceSet::all_but(behind())),
-            Scope::Pair => (PlaceSet::of(behind().take(1)), PlaceSet::of(behind().skip(1))),
+            Scope::Others => (PlaceSet::of(cut_off_nodes()), PlaceSet::all_but(cut_off_nodes())),
+            Scope::Pair => (PlaceSet::of(cut_off_nodes().take(1)), PlaceSet::of(cut_off_nodes().skip(1))),
         };
         let (from, to) =
             if self.direction == CutDirection::In { (others, these) } else { (these, others) };

@@ -34,18 +34,18 @@ struct Answers {
 /// of the whole range.
 pub fn verify_exercise(template: &Lesson, students: Range<usize>) -> ExerciseReport {
     let mut report = ExerciseReport::default();
-    let mut previous = Vec::new();
+    let mut previous_answers = Vec::new();
     if template.is_individual() {
-        previous = answers_of(template, &student_name(students.start));
+        previous_answers = answers_of(template, &student_name(students.start));
     }
     for student in students {
         let name = student_name(student + 1);
-        let mut own = ExerciseReport { students: 1, ..ExerciseReport::default() };
+        let mut student_report = ExerciseReport { students: 1, ..ExerciseReport::default() };
         match ExerciseRun::start(template, &name) {
-            Ok(mut run) => previous = verify_student(&mut run, &previous, &mut own),
-            Err(finding) => own.findings.push(finding),
+            Ok(mut run) => previous_answers = verify_student(&mut run, &previous_answers, &mut student_report),
+            Err(finding) => student_report.findings.push(finding),
         }
-        report = report.merge(own);
+        report = report.merge(student_report);
     }
     report
 }
@@ -77,10 +77,10 @@ fn verify_student(
     for problem in blocks::ignored(&run.lesson.text) {
         report.add(run.finding(problem));
     }
-    let mut own = Vec::new();
+    let mut own_answers = Vec::new();
     for (nth, part) in run.lesson.parts.clone().iter().enumerate() {
         run.go_to(nth);
-        own.extend(run.is_individual().then(|| answers(run)));
+        own_answers.extend(run.is_individual().then(|| answers(run)));
         let mut problems: Vec<_> =
             run.take_error().map(|it| Problem::Line("begin", it)).into_iter().collect();
         problems.extend(run.failed_setup().into_iter().map(Problem::FailedCommand));
@@ -117,7 +117,7 @@ fn verify_student(
             report.add(run.finding(problem));
         }
     }
-    own
+    own_answers
 }
 
 fn is_solved_by(run: &mut ExerciseRun, copied: &Answers) -> bool {

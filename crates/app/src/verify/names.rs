@@ -26,14 +26,14 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
     // Hosts and zones can be highlighted too.
     let highlighted =
         view.highlighted_names.iter().filter(|name| known.iter().all(|it| it.1 != **name));
-    let drawn =
+    let shown_nodes =
         view.visible_nodes.iter().chain(highlighted).map(|name| (NameKind::Node, name.as_str()));
     let problem = |(kind, name): (NameKind, &str)| {
         let known: Vec<&str> =
             known.iter().filter(|it| it.0 == kind).map(|it| it.1.as_str()).collect();
         (!known.contains(&name)).then(|| Problem::UnknownName(kind, name.into(), known.join(", ")))
     };
-    let names = expressions.iter().flat_map(Expression::names).chain(drawn).filter_map(problem);
+    let names = expressions.iter().flat_map(Expression::names).chain(shown_nodes).filter_map(problem);
     let terms = expressions.iter().flat_map(Expression::subexpressions);
     names.chain(terms.filter_map(|it| unknown_slot(it).or_else(|| ignored_deadline(it)))).collect()
 }

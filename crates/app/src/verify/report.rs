@@ -159,17 +159,17 @@ impl ExerciseFinding {
 
     /// What is wrong, and a student's name with which to reproduce it.
     pub fn message(&self, lang: Lang) -> String {
-        let say = |id: &str, detail: &str| text(lang, id, &[("detail", detail.into())]);
+        let localize = |id: &str, detail: &str| text(lang, id, &[("detail", detail.into())]);
         let why = match &self.problem {
             Problem::File(error) => error.reason(lang),
-            Problem::NoStart => say("verify-no-start", ""),
-            Problem::RepeatedBlock(_, name) => say("verify-repeated-block", name),
-            Problem::BlockAsText(_) => say("verify-block-as-text", ""),
-            Problem::Line(_, error) => say("verify-line", error),
-            Problem::FailedCommand(command) => say("verify-failed-command", command),
-            Problem::UnknownSlot(slot) => say("verify-unknown-slot", &slot.to_string()),
-            Problem::UnknownTerm(_, id) => say("verify-unknown-term", id),
-            Problem::ShellRandom => say("verify-shell-random", ""),
+            Problem::NoStart => localize("verify-no-start", ""),
+            Problem::RepeatedBlock(_, name) => localize("verify-repeated-block", name),
+            Problem::BlockAsText(_) => localize("verify-block-as-text", ""),
+            Problem::Line(_, error) => localize("verify-line", error),
+            Problem::FailedCommand(command) => localize("verify-failed-command", command),
+            Problem::UnknownSlot(slot) => localize("verify-unknown-slot", &slot.to_string()),
+            Problem::UnknownTerm(_, id) => localize("verify-unknown-term", id),
+            Problem::ShellRandom => localize("verify-shell-random", ""),
             Problem::UnknownName(kind, name, known) => {
                 let known = if known.is_empty() { "-" } else { known };
                 let args = [("kind", kind.key()), ("name", name.as_str()), ("known", known)];
@@ -178,19 +178,19 @@ impl ExerciseFinding {
             Problem::IgnoredDeadline(name) => {
                 text(lang, "wrong-within", &[("name", (*name).into())])
             }
-            Problem::NoOutcome => say("verify-no-outcome", ""),
-            Problem::BrokenRule(rule) => say("verify-broken-rule", rule),
-            Problem::SolvedAtStart => say("verify-solved-at-start", ""),
-            Problem::SolvedByWaiting => say("verify-solved-by-waiting", ""),
-            Problem::SolvedByWrong => say("verify-solved-by-wrong", ""),
-            Problem::NoAnswer(_) => say("verify-no-answer", ""),
-            Problem::NoSolution => say("verify-no-solution", ""),
-            Problem::NoControl(name) => return say("verify-no-control", name),
-            Problem::NoRule => say("verify-no-rule", ""),
-            Problem::NotPar(score) => say("verify-not-par", &score.to_string()),
-            Problem::FalseMistake(text) => say("verify-false-mistake", text),
-            Problem::Ungradable => say("verify-ungradable", ""),
-            Problem::Unsolved(unmet) => say("verify-unsolved", unmet),
+            Problem::NoOutcome => localize("verify-no-outcome", ""),
+            Problem::BrokenRule(rule) => localize("verify-broken-rule", rule),
+            Problem::SolvedAtStart => localize("verify-solved-at-start", ""),
+            Problem::SolvedByWaiting => localize("verify-solved-by-waiting", ""),
+            Problem::SolvedByWrong => localize("verify-solved-by-wrong", ""),
+            Problem::NoAnswer(_) => localize("verify-no-answer", ""),
+            Problem::NoSolution => localize("verify-no-solution", ""),
+            Problem::NoControl(name) => return localize("verify-no-control", name),
+            Problem::NoRule => localize("verify-no-rule", ""),
+            Problem::NotPar(score) => localize("verify-not-par", &score.to_string()),
+            Problem::FalseMistake(text) => localize("verify-false-mistake", text),
+            Problem::Ungradable => localize("verify-ungradable", ""),
+            Problem::Unsolved(unmet) => localize("verify-unsolved", unmet),
         };
         let name = self.first_student.as_str();
         text(
@@ -211,7 +211,7 @@ impl ExerciseFinding {
 fn line_of(file: &str, part: usize, needles: &[&str]) -> usize {
     let lines: Vec<(usize, &str)> = (1..).zip(file.lines()).collect();
     let sections: Vec<_> = lines.chunk_by(|_, next| !next.1.starts_with("## ")).collect();
-    let Some(own) = sections.get(part + 1) else { return 1 };
-    let find = |needle: &&str| own.iter().chain(sections[0]).find(|it| it.1.contains(*needle));
-    needles.iter().find_map(find).unwrap_or(&own[0]).0
+    let Some(part_lines) = sections.get(part + 1) else { return 1 };
+    let find = |needle: &&str| part_lines.iter().chain(sections[0]).find(|it| it.1.contains(*needle));
+    needles.iter().find_map(find).unwrap_or(&part_lines[0]).0
 }

@@ -98,17 +98,17 @@ impl ExerciseRun {
     pub fn play(&mut self, lines: &[LessonLine]) -> Result<bool, String> {
         let has_failures = self.lesson.parts[self.part].failures.is_some();
         let test = LessonLine::Directive(TEST_LINE.into());
-        let last = (has_failures && !lines.contains(&test)).then_some(&test);
-        for line in lines.iter().chain(last) {
+        let final_test = (has_failures && !lines.contains(&test)).then_some(&test);
+        for line in lines.iter().chain(final_test) {
             if has_failures && *line == test {
                 self.test_failures();
             } else if !matches!(line, LessonLine::Wait(_)) {
                 self.send(Message::Lessons(LessonsMessage::RunLine(line.clone())));
                 self.take_error().map_or(Ok(()), Err)?;
             }
-            let mut left = duration(line);
-            while 0 < left && !self.exceeds_limits() {
-                left -= self.wait_for_event(left);
+            let mut remaining_us = duration(line);
+            while 0 < remaining_us && !self.exceeds_limits() {
+                remaining_us -= self.wait_for_event(remaining_us);
                 if self.meets_checks() && !self.session.lesson_state().is_scored() {
                     return Ok(true);
                 }
@@ -185,11 +185,11 @@ impl ExerciseRun {
     /// that was not survived.
     pub fn unmet(&self) -> Vec<String> {
         let checks = self.exercise().into_iter().flat_map(|it| it.goals.iter().chain(&it.rules));
-        let unmet = self.session.lesson_state().with_check_context(|seen| {
-            let checks = checks.filter(|(_, check)| !check.holds(seen)).map(|it| it.0.clone());
+        let unmet = self.session.lesson_state().with_check_context(|context| {
+            let checks = checks.filter(|(_, check)| !check.holds(context)).map(|it| it.0.clone());
             let conditions = self.lesson.parts[self.part].conditions();
             let conditions =
-                conditions.filter(|it| !it.holds(seen, self.is_solved())).map(|it| match it {
+                conditions.filter(|it| !it.holds(context, self.is_solved())).map(|it| match it {
                     Condition::Budget(score) => score.label.clone(),
                     Condition::Design(_) | Condition::Failures => it.text(Lang::En),
                 });
@@ -219,12 +219,12 @@ impl ExerciseRun {
         let mut questions =
             self.lesson.questions(self.part).iter().zip(self.session.lessons.expected_answers());
         questions.find_map(|(question, expected)| {
-            let own = [expected.to_string()];
-            let offered = if question.choices.is_empty() { &own[..] } else { &question.choices };
+            let only_expected = [expected.to_string()];
+            let offered = if question.choices.is_empty() { &only_expected[..] } else { &question.choices };
             let is_right = |it: &String| !it.is_empty() && expected.accepts(it) == Some(true);
             let value = self
                 .session
-                .with_check_context(|seen| question.value.defined_value(seen))
+                .with_check_context(|context| question.value.defined_value(context))
                 .flatten();
             (value.is_none() || !offered.iter().any(is_right)).then_some(question.line)
         })
@@ -234,7 +234,7 @@ impl ExerciseRun {
     pub(super) fn predict(&mut self) -> bool {
         self.session.run_prediction();
         let phase = self.session.lessons.active.as_ref().map(|at| at.phase);
-        matches!(phase, Some(PartPhase::Watching(seeing)) if seeing.outcome.is_some())
+        matches!(phase, Some(PartPhase::Watching(watching)) if watching.outcome.is_some())
     }
 
     pub(super) fn exercise(&self) -> Option<&Exercise> {
@@ -276,7 +276,7 @@ impl ExerciseRun {
 
     /// The nodes, hosts and zones that have existed in the open part.
     pub(super) fn names(&self) -> BTreeSet<(NameKind, String)> {
-        let present = self.session.lesson_state().with_check_context(|seen| seen.names());
+        let present = self.session.lesson_state().with_check_context(|context| context.names());
         present.into_iter().flatten().chain(self.earlier_names.iter().cloned()).collect()
     }
 

@@ -1,7 +1,7 @@
 //! Produces the frames of an exported picture: the last moment of a recording, an animation of its last failure, or
 //! the still of a figure.
 //!
-//! The recording is played in an off-screen session, whose playback director sets the length of each chapter.
+//! The recording is played in an off-screen session, whose speed Auto sets the length of each chapter.
 //! The module `still` in `crates/ui/stage` draws the frames.
 
 pub(crate) use slotlab_ui_protocol::view::animation::{
@@ -29,8 +29,8 @@ const LAST_FRAME_MS: u64 = 3_000;
 const MAX_FRAMES: usize = 300;
 
 /// Plays a recording, given as a link or the text of a file. Returns its frames.
-pub fn of_recording(recording: &str, look: PictureOptions) -> Result<PictureFrames, String> {
-    capture(open(recording, look)?, look)
+pub fn of_recording(recording: &str, options: PictureOptions) -> Result<PictureFrames, String> {
+    capture(open(recording, options)?, options)
 }
 
 fn capture(mut session: Session, options: PictureOptions) -> Result<PictureFrames, String> {
@@ -43,15 +43,15 @@ fn capture(mut session: Session, options: PictureOptions) -> Result<PictureFrame
 /// shows the present view and its pinned keys.
 pub(crate) fn of_session(session: &Session, is_animated: bool) -> Option<PictureFrames> {
     let page = session.sharing.embedding.as_ref()?.article.apply_to_page(session.page.clone());
-    let look = PictureOptions { lang: page.lang, theme: page.theme, is_animated };
-    let mut copy = open(&session.recording()?.to_json(), look).ok()?;
+    let options = PictureOptions { lang: page.lang, theme: page.theme, is_animated };
+    let mut copy = open(&session.recording()?.to_json(), options).ok()?;
     if !is_animated {
         copy.navigation.set_view(session.stage_kind());
         copy.controls.pins.requested =
             session.controls.pins.address().and_then(|(_, names)| parse_pins(&names));
         copy.update(Message::Frame { elapsed: 0 });
     }
-    capture(copy, look).ok()
+    capture(copy, options).ok()
 }
 
 /// The still of a figure that has not been pressed. That of a replay shows its last moment.
@@ -82,28 +82,28 @@ pub fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
 }
 
 /// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
-pub(crate) fn open(recording: &str, look: PictureOptions) -> Result<Session, String> {
-    let article = Article { lang: Some(look.lang), theme: Some(look.theme), ..Article::default() };
+pub(crate) fn open(recording: &str, options: PictureOptions) -> Result<Session, String> {
+    let article = Article { lang: Some(options.lang), theme: Some(options.theme), ..Article::default() };
     let page = Page { stage_size: STAGE_SIZE, ..article.apply_to_page(Page::default()) };
-    let kept = BrowserState {
+    let browser = BrowserState {
         link: Some(recording.to_owned()),
         article: Some(article),
         ..BrowserState::default()
     };
-    let mut session = Session::start(&kept, page);
+    let mut session = Session::start(&browser, page);
     while session.is_opening() {
         session.update(Message::Frame { elapsed: 0 });
     }
-    if let Some(trouble) = view::of(&session).opening {
-        return Err(format!("{} {}", trouble.status, trouble.fix));
+    if let Some(failed) = view::of(&session).opening {
+        return Err(format!("{} {}", failed.status, failed.fix));
     }
-    if let Some(at) = session.sharing.shared_run.as_ref().map(|guest| guest.at) {
+    if let Some(at) = session.sharing.shared_run.as_ref().map(|shared| shared.at) {
         session.update(PlaybackMessage::Seek(at));
     }
     Ok(session)
 }
 
-/// The frames of the last failure, paced by the playback director.
+/// The frames of the last failure, paced by the speed Auto.
 fn failure(session: &mut Session) -> Result<Vec<PictureFrame>, String> {
     let story =
         last_story(session).ok_or("nothing failed in this run, so there is nothing that moves")?;

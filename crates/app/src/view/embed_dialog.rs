@@ -22,56 +22,56 @@ use slotlab_ui_protocol::view::stage::Stage;
 /// The dialog, if it is open.
 pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let (lang, address) = (session.page.lang, &session.page.address);
-    let chosen = session
+    let embedding = session
         .sharing
         .embedding
         .as_ref()
         .filter(|_| session.page.dialog == Some(Dialog::Embed))?;
-    let (link, wanted) = (&session.sharing.moment.as_ref()?.link, &chosen.article);
-    let embedded = Embedded::new(session, chosen, link, stage);
-    let free = wanted.lesson.is_empty();
-    let topic = embed_snippets::topic(session, wanted);
-    let too_long = if topic == Topic::Build && session.tools.builder.shared_address().is_none() {
+    let (link, article) = (&session.sharing.moment.as_ref()?.link, &embedding.article);
+    let embedded = Embedded::new(session, embedding, link, stage);
+    let has_no_lesson = article.lesson.is_empty();
+    let topic = embed_snippets::topic(session, article);
+    let length_warning = if topic == Topic::Build && session.tools.builder.shared_address().is_none() {
         Some("embed-output-too-long")
     } else {
-        (free && embedded.has_link() && !session.share_fits_in_link()).then_some("embed-too-long")
+        (has_no_lesson && embedded.has_link() && !session.share_fits_in_link()).then_some("embed-too-long")
     };
-    let fits = too_long.is_none();
-    let lessons = session.lessons.library().iter().filter(|_| !free);
-    let one_file = links::is_file(&session.page) || address.ends_with("slotlab.html");
-    let only_here = links::is_local_address(address).then_some("embed-only-here");
-    let buttons = (embedded.kind == EmbedKind::Figure).then(|| chosen.buttons.clone());
+    let fits = length_warning.is_none();
+    let lessons = session.lessons.library().iter().filter(|_| !has_no_lesson);
+    let is_single_file = links::is_file(&session.page) || address.ends_with("slotlab.html");
+    let local_warning = links::is_local_address(address).then_some("embed-only-here");
+    let buttons = (embedded.kind == EmbedKind::Figure).then(|| embedding.buttons.clone());
     Some(EmbedView {
-        embed_kinds: forms(session, chosen),
+        embed_kinds: forms(session, embedding),
         buttons_error: buttons.as_ref().and_then(|it| buttons_error(it, lang)),
         buttons,
         is_widget: embedded.kind == EmbedKind::HashWidget,
-        tabs: tabs(session, chosen),
-        preview: (fits && !one_file).then(|| embedded.preview()),
+        tabs: tabs(session, embedding),
+        preview: (fits && !is_single_file).then(|| embedded.preview()),
         height: embedded.height,
-        rows: rows(session, chosen, &embedded),
+        rows: rows(session, embedding, &embedded),
         part_toggles: if embedded.kind == EmbedKind::Playground {
-            control_toggles(lang, wanted, topic)
+            control_toggles(lang, article, topic)
         } else {
             Vec::new()
         },
         lessons: lessons
-            .map(|own| (own.id.clone(), own.title.clone(), own.id == wanted.lesson))
+            .map(|lesson| (lesson.id.clone(), lesson.title.clone(), lesson.id == article.lesson))
             .collect(),
-        task: free.then(|| wanted.task.clone()),
+        task: has_no_lesson.then(|| article.task.clone()),
         snippets: if fits {
             embed_snippets::platform_snippets(session, &embedded, link)
         } else {
             Vec::new()
         },
-        warning: too_long.or(only_here).map(|id| word(lang, id)),
+        warning: length_warning.or(local_warning).map(|id| word(lang, id)),
         can_animate: session.has_failure_to_animate(),
     })
 }
 
 /// A switch for each tab, while the embed has the bar. The last tab cannot be left out.
-fn tabs(session: &Session, chosen: &Embedding) -> Vec<Button> {
-    let shown = embed_snippets::tabs(session, chosen);
+fn tabs(session: &Session, embedding: &Embedding) -> Vec<Button> {
+    let shown = embed_snippets::tabs(session, embedding);
     let switch = |tab: ControlTab| {
         let (lang, is_last) = (session.page.lang, shown == [tab]);
         Button {
@@ -87,15 +87,15 @@ fn tabs(session: &Session, chosen: &Embedding) -> Vec<Button> {
 }
 
 /// The choice between the playground and its smaller alternative, if there is one.
-fn forms(session: &Session, chosen: &Embedding) -> Vec<Button> {
-    let Some(compact) = embed_snippets::compact_kind(session, &chosen.article) else {
+fn forms(session: &Session, embedding: &Embedding) -> Vec<Button> {
+    let Some(compact) = embed_snippets::compact_kind(session, &embedding.article) else {
         return Vec::new();
     };
     let form = |id: &str, is_compact: bool| {
         choice(
             word(session.page.lang, id),
             EmbedMessage::Compact(is_compact),
-            is_compact != chosen.is_playground,
+            is_compact != embedding.is_playground,
         )
     };
     let id = if compact == EmbedKind::Figure { "embed-figure" } else { "embed-widget" };
@@ -116,66 +116,67 @@ fn buttons_error(option: &str, lang: Lang) -> Option<String> {
     })
 }
 
-fn choice(label: String, pick: EmbedMessage, on: bool) -> Button {
-    Button { is_on: on, ..Button::new(label, Message::Share(ShareMessage::Embed(pick))) }
+fn choice(label: String, message: EmbedMessage, on: bool) -> Button {
+    Button { is_on: on, ..Button::new(label, Message::Share(ShareMessage::Embed(message))) }
 }
 
+/// The dialog's rows of options, each as its label and its choices.
 fn rows(
     session: &Session,
-    chosen: &Embedding,
+    embedding: &Embedding,
     embedded: &Embedded<'_>,
 ) -> Vec<(String, Vec<Button>)> {
-    let say = |id: &str| word(session.page.lang, id);
-    let Article { at, lesson, lang, theme, .. } = &chosen.article;
-    let class = &session.lessons;
+    let label_of = |id: &str| word(session.page.lang, id);
+    let Article { at, lesson, lang, theme, .. } = &embedding.article;
+    let lessons = &session.lessons;
     let offered =
-        class.active.as_ref().and_then(|at| class.library().iter().find(|it| it.id == at.id));
-    let offered = class.named(lesson).or(offered).or(class.library().first());
-    let mut begins = vec![
+        lessons.active.as_ref().and_then(|at| lessons.library().iter().find(|it| it.id == at.id));
+    let offered = lessons.named(lesson).or(offered).or(lessons.library().first());
+    let mut start_choices = vec![
         choice(
-            say("embed-moment"),
+            label_of("embed-moment"),
             EmbedMessage::StartAtMoment,
             at.is_empty() && lesson.is_empty(),
         ),
-        choice(say("embed-beginning"), EmbedMessage::StartAtBeginning, !at.is_empty()),
+        choice(label_of("embed-beginning"), EmbedMessage::StartAtBeginning, !at.is_empty()),
     ];
-    begins.extend(offered.map(|own| {
-        choice(say("embed-lesson"), EmbedMessage::Lesson(own.id.clone()), !lesson.is_empty())
+    start_choices.extend(offered.map(|option| {
+        choice(label_of("embed-lesson"), EmbedMessage::Lesson(option.id.clone()), !lesson.is_empty())
     }));
-    let launches = [
+    let load_choices = [
         ("embed-click", LoadWhen::Click),
         ("embed-seen", LoadWhen::Visible),
         ("embed-now", LoadWhen::Now),
     ]
-    .map(|(id, own)| choice(say(id), EmbedMessage::SetLoadWhen(own), own == embedded.load_when));
-    let heights = [AUTO_HEIGHT, 300, 360, 420, 480, 600].map(|own| {
-        let label = if own == AUTO_HEIGHT { say("embed-height-auto") } else { own.to_string() };
-        choice(label, EmbedMessage::Height(own), own == chosen.height)
+    .map(|(id, option)| choice(label_of(id), EmbedMessage::SetLoadWhen(option), option == embedded.load_when));
+    let heights = [AUTO_HEIGHT, 300, 360, 420, 480, 600].map(|option| {
+        let label = if option == AUTO_HEIGHT { label_of("embed-height-auto") } else { option.to_string() };
+        choice(label, EmbedMessage::Height(option), option == embedding.height)
     });
     let langs = [
         ("embed-readers", None),
         ("embed-english", Some(Lang::En)),
         ("embed-korean", Some(Lang::Ko)),
     ]
-    .map(|(id, own)| choice(say(id), EmbedMessage::Lang(own), own == *lang));
+    .map(|(id, option)| choice(label_of(id), EmbedMessage::Lang(option), option == *lang));
     let themes = [
         ("embed-readers", None),
         ("embed-light", Some(Theme::Light)),
         ("embed-dark", Some(Theme::Dark)),
     ]
-    .map(|(id, own)| choice(say(id), EmbedMessage::Theme(own), own == *theme));
-    let mut rows = vec![(say("embed-begins"), begins)];
+    .map(|(id, option)| choice(label_of(id), EmbedMessage::Theme(option), option == *theme));
+    let mut rows = vec![(label_of("embed-begins"), start_choices)];
     if embedded.kind == EmbedKind::Playground {
-        rows.push((say("embed-starts"), launches.into()));
+        rows.push((label_of("embed-starts"), load_choices.into()));
     }
     if embedded.kind != EmbedKind::HashWidget {
-        rows.push((say("embed-height"), heights.into()));
+        rows.push((label_of("embed-height"), heights.into()));
     }
-    rows.extend([(say("embed-language"), langs.into()), (say("embed-theme"), themes.into())]);
+    rows.extend([(label_of("embed-language"), langs.into()), (label_of("embed-theme"), themes.into())]);
     rows
 }
 
-fn control_toggles(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Button> {
+fn control_toggles(lang: Lang, article: &Article, topic: Topic) -> Vec<Button> {
     let control = |control| {
         let id = match control {
             Control::Bar => "embed-bar",
@@ -186,17 +187,17 @@ fn control_toggles(lang: Lang, wanted: &Article, topic: Topic) -> Vec<Button> {
         choice(
             word(lang, id),
             EmbedMessage::Control(control),
-            !wanted.hidden_controls.contains(&control),
+            !article.hidden_controls.contains(&control),
         )
     };
-    let mut all: Vec<Button> = Control::ALL.map(control).into();
-    if wanted.lesson.is_empty() && topic == Topic::Failover {
-        all.push(choice(word(lang, "embed-story"), EmbedMessage::Story, !wanted.is_ring_only));
-        all.extend(
-            (!wanted.is_ring_only && wanted.at.is_empty()).then(|| {
-                choice(word(lang, "embed-steps"), EmbedMessage::Steps, wanted.shows_steps)
+    let mut toggles: Vec<Button> = Control::ALL.map(control).into();
+    if article.lesson.is_empty() && topic == Topic::Failover {
+        toggles.push(choice(word(lang, "embed-story"), EmbedMessage::Story, !article.is_ring_only));
+        toggles.extend(
+            (!article.is_ring_only && article.at.is_empty()).then(|| {
+                choice(word(lang, "embed-steps"), EmbedMessage::Steps, article.shows_steps)
             }),
         );
     }
-    all
+    toggles
 }

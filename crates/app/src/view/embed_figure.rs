@@ -32,17 +32,17 @@ type Options = Vec<(&'static str, String)>;
 /// What the figure shows. `link` is that of the present moment.
 pub(super) fn content<'a>(
     session: &Session,
-    chosen: &'a Embedding,
+    embedding: &'a Embedding,
     link: &str,
 ) -> &'a FigureContent {
-    chosen.content.get_or_init(|| find_content(session, chosen, link))
+    embedding.content.get_or_init(|| find_content(session, embedding, link))
 }
 
 #[inline(never)]
-fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureContent {
+fn find_content(session: &Session, embedding: &Embedding, link: &str) -> FigureContent {
     let view = Some(session.stage_kind()).filter(|it| *it != StageKind::Ring);
-    let mut shared: Options = view.map(|it| ("view", it.name().into())).into_iter().collect();
-    shared.extend(session.controls.pins.address());
+    let mut common_options: Options = view.map(|it| ("view", it.name().into())).into_iter().collect();
+    common_options.extend(session.controls.pins.address());
     let describe = |it: &Session| {
         let run = it.run.as_ref()?;
         Some((describe_cluster(it, &Members::of(run)), run.world().history().lost_writes().count()))
@@ -52,12 +52,12 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
         reader.is_some_and(|it| describe(&it) == describe(session))
     };
     let readable =
-        readable_options(session, link).map(|it| [it, shared.clone()].concat()).filter(is_same);
+        readable_options(session, link).map(|it| [it, common_options.clone()].concat()).filter(is_same);
     let needs_link = readable.is_none();
-    let mut options = readable.unwrap_or(shared);
-    options.extend((!chosen.article.at.is_empty()).then(|| ("at", chosen.article.at.clone())));
+    let mut options = readable.unwrap_or(common_options);
+    options.extend((!embedding.article.at.is_empty()).then(|| ("at", embedding.article.at.clone())));
     let mut content = FigureContent { options, needs_link, ..FigureContent::default() };
-    if let Some(mut reader) = reader_session(session, chosen, &content, link) {
+    if let Some(mut reader) = reader_session(session, embedding, &content, link) {
         skip_to_end(&mut reader);
         if let Some(figure) = super::of(&reader).figure {
             let caption = format!("{} {}", figure.caption.title, figure.caption.text);
@@ -67,27 +67,28 @@ fn find_content(session: &Session, chosen: &Embedding, link: &str) -> FigureCont
     content
 }
 
+/// A second session that shows the figure as the article's reader would get it.
 fn reader_session(
     session: &Session,
-    chosen: &Embedding,
+    embedding: &Embedding,
     content: &FigureContent,
     link: &str,
 ) -> Option<Session> {
     let mut options = content.options.clone();
-    options.push(("buttons", chosen.buttons.clone()));
-    options.extend(chosen.article.lang.map(|it| ("lang", it.tag().into())));
-    options.extend(chosen.article.theme.map(|it| ("theme", it.name().into())));
+    options.push(("buttons", embedding.buttons.clone()));
+    options.extend(embedding.article.lang.map(|it| ("lang", it.tag().into())));
+    options.extend(embedding.article.theme.map(|it| ("theme", it.name().into())));
     session.for_figure(&options, content.needs_link.then_some(link))
 }
 
 /// The still's file name. Figures with different pictures get different names.
-pub(super) fn file_name(session: &Session, chosen: &Embedding, link: &str) -> String {
-    let content = content(session, chosen, link);
-    let buttons = parse_buttons(&chosen.buttons, session.page.lang);
+pub(super) fn file_name(session: &Session, embedding: &Embedding, link: &str) -> String {
+    let content = content(session, embedding, link);
+    let buttons = parse_buttons(&embedding.buttons, session.page.lang);
     let mut text: String = content.options.iter().map(|(_, value)| value.as_str()).collect();
     text += if content.needs_link { link } else { "" };
     text += if buttons.is_ok_and(|it| sends_commands(&it)) { "client" } else { "" };
-    text += chosen.article.theme.map_or("", |it| it.name());
+    text += embedding.article.theme.map_or("", |it| it.name());
     // The slot serves as a checksum. Without braces, all of the text counts.
     let sum = Slot::of((text + &content.description).replace('{', "(").as_bytes()).number();
     format!("figure-{sum:04x}.svg")
@@ -95,10 +96,10 @@ pub(super) fn file_name(session: &Session, chosen: &Embedding, link: &str) -> St
 
 /// The frames of the still of the dialog's figure.
 pub(crate) fn still(session: &Session) -> Option<PictureFrames> {
-    let (chosen, link) =
+    let (embedding, link) =
         (session.sharing.embedding.as_ref()?, &session.sharing.moment.as_ref()?.link);
-    let mut reader = reader_session(session, chosen, content(session, chosen, link), link)?;
-    animation::still(&mut reader, file_name(session, chosen, link))
+    let mut reader = reader_session(session, embedding, content(session, embedding, link), link)?;
+    animation::still(&mut reader, file_name(session, embedding, link))
 }
 
 /// The options that probably repeat the run, if its lab is a built-in one and every action has a script line.
@@ -109,13 +110,13 @@ fn readable_options(session: &Session, link: &str) -> Option<Options> {
     options.extend((seed != SEED).then(|| ("seed", seed.to_string())));
     // The link's actions have placeholders for passwords.
     let actions = Recording::read(link).ok()?.actions.into_iter();
-    let played = actions.map(|(since, it)| (run.start().plus_micros(since), it));
-    let played = played.filter(|(at, _)| run.zero() <= *at);
-    let played: Vec<_> = played.filter(|_| 0 < run.user_actions()).collect();
+    let applied = actions.map(|(since, it)| (run.start().plus_micros(since), it));
+    let applied = applied.filter(|(at, _)| run.zero() <= *at);
+    let applied: Vec<_> = applied.filter(|_| 0 < run.user_actions()).collect();
     let mut lines: Vec<String> = Vec::new();
-    for (index, (at, action)) in played.iter().enumerate() {
-        let follows_add = 0 < index && matches!(played[index - 1].1, Action::AddServer { .. });
-        let follows_shell = 0 < index && matches!(played[index - 1].1, Action::Shell { .. });
+    for (index, (at, action)) in applied.iter().enumerate() {
+        let follows_add = 0 < index && matches!(applied[index - 1].1, Action::AddServer { .. });
+        let follows_shell = 0 < index && matches!(applied[index - 1].1, Action::Shell { .. });
         match action {
             Action::AddKeys { spec, .. } if index == 0 => options.push(("keys", spec.keys.clone())),
             Action::OpenClient { .. } | Action::CloseClient(_) => {}
@@ -123,16 +124,17 @@ fn readable_options(session: &Session, link: &str) -> Option<Options> {
             Action::Script { .. } | Action::RunJob { .. } if follows_shell => {}
             _ => lines.push(line(run, action).filter(|it| !it.contains(';'))?),
         }
-        let next = played.get(index + 1).map_or(run.world().now(), |it| it.0);
+        let next = applied.get(index + 1).map_or(run.world().now(), |it| it.0);
         lines.extend(wait(run, *at, next));
     }
     options.extend((!lines.is_empty()).then(|| ("script", lines.join("; "))));
     (lines.len() <= MAX_LINES).then_some(options)
 }
 
+/// The script line for an action, such as `start 7001`. `None` if scripts have no word for it.
 fn line(run: &Run, action: &Action) -> Option<String> {
-    let on = |word: &str, node| format!("{word} {}", run.name_of(node));
-    let fault = |kind: FaultKind, node| on(kind.names().name, node);
+    let with_node = |word: &str, node| format!("{word} {}", run.name_of(node));
+    let fault = |kind: FaultKind, node| with_node(kind.names().name, node);
     Some(match *action {
         Action::KillProcess(node) => fault(FaultKind::Kill, node),
         Action::Kill(node) => fault(FaultKind::KillContainer, node),
@@ -142,20 +144,20 @@ fn line(run: &Run, action: &Action) -> Option<String> {
         Action::Pause(node) => fault(FaultKind::Freeze, node),
         Action::LoseDisk(node) => fault(FaultKind::WipeDisk, node),
         Action::LosePower(ref nodes) => fault(FaultKind::LoseHost, *nodes.first()?),
-        Action::Start(node) => on("start", node),
-        Action::Resume(node) => on("resume", node),
+        Action::Start(node) => with_node("start", node),
+        Action::Resume(node) => with_node("resume", node),
         Action::Heal => "heal".into(),
         Action::RemoveRule(_) => "lift".into(),
         Action::Rule(_) => {
             let kinds = [FaultKind::CutOff, FaultKind::CutReplication, FaultKind::SlowReplication];
-            let mut all = run.shown_servers().iter().flat_map(|it| kinds.map(|kind| (kind, *it)));
-            let (kind, node) = all.find(|(kind, node)| {
+            let mut candidates = run.shown_servers().iter().flat_map(|it| kinds.map(|kind| (kind, *it)));
+            let (kind, node) = candidates.find(|(kind, node)| {
                 let parsed = run.directive(&fault(*kind, *node));
-                matches!(parsed, Ok(ScriptRequest::Apply(own)) if own.first() == Some(action))
+                matches!(parsed, Ok(ScriptRequest::Apply(actions)) if actions.first() == Some(action))
             })?;
             // In a figure, `cut-off` takes the client along.
             if kind == FaultKind::CutOff && !has_had_client(run, node) {
-                on("partition", node) + " | rest"
+                with_node("partition", node) + " | rest"
             } else {
                 fault(kind, node)
             }
@@ -187,8 +189,8 @@ fn is_rebalance(run: &Run, line: &str, at: Place) -> bool {
 }
 
 fn has_had_client(run: &Run, node: ContainerIx) -> bool {
-    let mut played = run.timeline().applied_actions().iter().map(|(_, it)| it);
-    played.any(|it| matches!(it, Action::OpenClient { at, .. } if *at == Place::Container(node)))
+    let mut applied = run.timeline().applied_actions().iter().map(|(_, it)| it);
+    applied.any(|it| matches!(it, Action::OpenClient { at, .. } if *at == Place::Container(node)))
 }
 
 /// The wait between two actions. The author's idle time is left out, unless a failure is still going on.

@@ -51,12 +51,12 @@ const PLATFORMS: [(&str, &str, EmbedMethod); 8] = [
 ];
 
 /// The tabs of the embed. It has none without the controls, and a lesson chooses its own.
-pub(crate) fn tabs(session: &Session, chosen: &Embedding) -> Vec<ControlTab> {
-    let article = &chosen.article;
+pub(crate) fn tabs(session: &Session, embedding: &Embedding) -> Vec<ControlTab> {
+    let article = &embedding.article;
     let has_bar = article.lesson.is_empty()
         && !article.hidden_controls.contains(&Control::Tools)
-        && kind(session, chosen) == EmbedKind::Playground;
-    ControlTab::ALL.into_iter().filter(|it| has_bar && !chosen.omitted_tabs.has(*it)).collect()
+        && kind(session, embedding) == EmbedKind::Playground;
+    ControlTab::ALL.into_iter().filter(|it| has_bar && !embedding.omitted_tabs.has(*it)).collect()
 }
 
 /// What the dialog writes.
@@ -77,8 +77,8 @@ pub(crate) fn compact_kind(session: &Session, article: &Article) -> Option<Embed
     }
 }
 
-pub(crate) fn kind(session: &Session, chosen: &Embedding) -> EmbedKind {
-    let compact = compact_kind(session, &chosen.article).filter(|_| !chosen.is_playground);
+pub(crate) fn kind(session: &Session, embedding: &Embedding) -> EmbedKind {
+    let compact = compact_kind(session, &embedding.article).filter(|_| !embedding.is_playground);
     compact.unwrap_or(EmbedKind::Playground)
 }
 
@@ -102,14 +102,14 @@ impl<'a> Embedded<'a> {
     /// Describes the moment that `link` encodes.
     pub(crate) fn new(
         session: &'a Session,
-        chosen: &Embedding,
+        embedding: &Embedding,
         link: &'a str,
         stage: &Stage,
     ) -> Embedded<'a> {
-        let (article, kind) = (&chosen.article, kind(session, chosen));
+        let (article, kind) = (&embedding.article, kind(session, embedding));
         let (mut options, mut run, mut still) = (Vec::new(), "", None);
         let height = match kind {
-            EmbedKind::Playground => return Embedded::playground(session, chosen, link, stage),
+            EmbedKind::Playground => return Embedded::playground(session, embedding, link, stage),
             EmbedKind::HashWidget => {
                 let masters =
                     session.run.as_ref().map_or(0, |it| it.world().availability().owners().len());
@@ -124,13 +124,13 @@ impl<'a> Embedded<'a> {
             }
             EmbedKind::Figure => {
                 let (content, buttons) =
-                    (embed_figure::content(session, chosen, link), chosen.buttons.trim());
+                    (embed_figure::content(session, embedding, link), embedding.buttons.trim());
                 options.push(("figure", String::new()));
                 options.extend(content.options.iter().cloned());
                 let texts = [("task", Some(article.task.trim())), ("buttons", Some(buttons))];
                 options.extend(non_empty_options(&texts));
                 run = if content.needs_link { link } else { "" };
-                let file = embed_figure::file_name(session, chosen, link);
+                let file = embed_figure::file_name(session, embedding, link);
                 let caption = match article.task.trim() {
                     "" if article.at.is_empty() => &content.caption,
                     task => task,
@@ -140,14 +140,14 @@ impl<'a> Embedded<'a> {
                 428 + 52 * (u32::from(!buttons.is_empty()) + u32::from(!article.at.is_empty()))
             }
         };
-        let look = [
+        let appearance = [
             ("lang", article.lang.map(|it| it.tag())),
             ("theme", article.theme.map(|it| it.name())),
         ];
-        options.extend(non_empty_options(&look));
+        options.extend(non_empty_options(&appearance));
         replace_passwords(session, &mut options);
-        let sizes_itself = chosen.height == AUTO_HEIGHT || kind == EmbedKind::HashWidget;
-        let height = if sizes_itself { height } else { chosen.height };
+        let sizes_itself = embedding.height == AUTO_HEIGHT || kind == EmbedKind::HashWidget;
+        let height = if sizes_itself { height } else { embedding.height };
         let (home, load_when) = (base_url(session), LoadWhen::Visible);
         Embedded { base_url: home, run, options, load_when, height, sizes_itself, kind, still }
     }
@@ -155,64 +155,64 @@ impl<'a> Embedded<'a> {
     /// A built-in lab without user actions is referenced by name instead of by `link`.
     fn playground(
         session: &'a Session,
-        chosen: &Embedding,
+        embedding: &Embedding,
         link: &'a str,
         stage: &Stage,
     ) -> Embedded<'a> {
-        let article = &chosen.article;
-        let free = article.lesson.is_empty();
-        let untouched = free && session.run.as_ref().is_some_and(|run| run.user_actions() == 0);
-        let ready = labs::find_unmodified(session.editor.files())
-            .filter(|_| untouched)
-            .map(|ready| ready.name);
-        let shown =
+        let article = &embedding.article;
+        let has_no_lesson = article.lesson.is_empty();
+        let is_untouched = has_no_lesson && session.run.as_ref().is_some_and(|run| run.user_actions() == 0);
+        let built_in = labs::find_unmodified(session.editor.files())
+            .filter(|_| is_untouched)
+            .map(|built_in| built_in.name);
+        let shown_controls =
             Control::ALL.into_iter().filter(|control| !article.hidden_controls.contains(control));
-        let shown = shown.map(Control::name).collect::<Vec<_>>().join(",");
-        let controls = if shown.is_empty() { "none" } else { &shown };
-        let first = || {
-            let reader = session.for_reader(article, free.then_some(link), STAGE_SIZE);
+        let shown_controls = shown_controls.map(Control::name).collect::<Vec<_>>().join(",");
+        let controls = if shown_controls.is_empty() { "none" } else { &shown_controls };
+        let initial_sketch = || {
+            let reader = session.for_reader(article, has_no_lesson.then_some(link), STAGE_SIZE);
             reader.map(|reader| poster::of(&crate::view::of(&reader).stage)).unwrap_or_default()
         };
-        let seed = ready.and(session.run.as_ref()).map(|run| run.world().seed().0);
+        let seed = built_in.and(session.run.as_ref()).map(|run| run.world().seed().0);
         let seed = seed.filter(|seed| *seed != SEED).map(|seed| seed.to_string());
         let screen = screen(session, article);
-        let sketch = match ready.filter(|_| seed.is_none()) {
+        let sketch = match built_in.filter(|_| seed.is_none()) {
             Some(_) => String::new(),
             None if !shows_ring(&screen) => String::new(),
-            None if free && article.at.is_empty() => poster::of(stage),
-            None => chosen.first_sketch.get_or_init(first).clone(),
+            None if has_no_lesson && article.at.is_empty() => poster::of(stage),
+            None => embedding.first_sketch.get_or_init(initial_sketch).clone(),
         };
-        let has_picture = shows_ring(&screen) && (ready.is_some() || !sketch.is_empty());
+        let has_picture = shows_ring(&screen) && (built_in.is_some() || !sketch.is_empty());
         let content: [(_, Option<&str>); 4] = [
-            ("lab", ready),
+            ("lab", built_in),
             ("seed", seed.as_deref()),
             ("lesson", Some(&article.lesson)),
-            ("at", ready.is_none().then_some(&article.at)),
+            ("at", built_in.is_none().then_some(&article.at)),
         ];
-        let tabs: Vec<&str> = tabs(session, chosen).into_iter().map(ControlTab::name).collect();
+        let tabs: Vec<&str> = tabs(session, embedding).into_iter().map(ControlTab::name).collect();
         let tabs = (tabs.len() < ControlTab::ALL.len()).then(|| tabs.join(","));
-        let look: [(_, Option<&str>); 7] = [
+        let appearance: [(_, Option<&str>); 7] = [
             ("controls", (!article.hidden_controls.is_empty()).then_some(controls)),
             ("tabs", tabs.as_deref()),
-            ("steps", (free && !article.shows_steps).then_some("no")),
-            ("task", free.then_some(article.task.trim())),
+            ("steps", (has_no_lesson && !article.shows_steps).then_some("no")),
+            ("task", has_no_lesson.then_some(article.task.trim())),
             ("lang", article.lang.map(|lang| lang.tag())),
             ("theme", article.theme.map(|theme| theme.name())),
             ("sketch", Some(&sketch)),
         ];
-        let mut options = [non_empty_options(&content), screen, non_empty_options(&look)].concat();
+        let mut options = [non_empty_options(&content), screen, non_empty_options(&appearance)].concat();
         replace_passwords(session, &mut options);
         Embedded {
             base_url: base_url(session),
-            run: if free && ready.is_none() { link } else { "" },
+            run: if has_no_lesson && built_in.is_none() { link } else { "" },
             options,
-            load_when: chosen.load_when.unwrap_or(if has_picture {
+            load_when: embedding.load_when.unwrap_or(if has_picture {
                 LoadWhen::Click
             } else {
                 LoadWhen::Visible
             }),
-            height: frame_height(session, chosen),
-            sizes_itself: chosen.height == AUTO_HEIGHT,
+            height: frame_height(session, embedding),
+            sizes_itself: embedding.height == AUTO_HEIGHT,
             kind: EmbedKind::Playground,
             still: None,
         }
@@ -350,10 +350,10 @@ fn shows_ring(screen: &[(&str, String)]) -> bool {
     })
 }
 
-fn frame_height(session: &Session, chosen: &Embedding) -> u32 {
-    match chosen.height {
-        AUTO_HEIGHT if !chosen.article.lesson.is_empty() => 600,
-        AUTO_HEIGHT if topic(session, &chosen.article) == Topic::Failover => 520,
+fn frame_height(session: &Session, embedding: &Embedding) -> u32 {
+    match embedding.height {
+        AUTO_HEIGHT if !embedding.article.lesson.is_empty() => 600,
+        AUTO_HEIGHT if topic(session, &embedding.article) == Topic::Failover => 520,
         AUTO_HEIGHT => 900,
         height => height,
     }
@@ -369,12 +369,12 @@ fn attribute(option: &str) -> &str {
 }
 
 fn url_encode(text: &str) -> String {
-    let written = |byte: u8| match byte {
+    let encode_byte = |byte: u8| match byte {
         b' ' => "+".to_owned(),
         _ if byte.is_ascii_alphanumeric() || b"-.,_".contains(&byte) => char::from(byte).into(),
         _ => format!("%{byte:02X}"),
     };
-    text.bytes().map(written).collect()
+    text.bytes().map(encode_byte).collect()
 }
 
 fn escape_html(text: &str) -> String {
@@ -387,10 +387,10 @@ pub(crate) fn platform_snippets(
     embedded: &Embedded<'_>,
     link: &str,
 ) -> Vec<Snippet> {
-    let (home, framed) = (embedded.base_url, embedded.address(embedded.start()));
+    let (home, frame_url) = (embedded.base_url, embedded.address(embedded.start()));
     // Some sites reset every frame's height in their CSS, and others remove `style`.
     let frame = |height: &str, unit: &str| {
-        let address = escape_html(&framed);
+        let address = escape_html(&frame_url);
         format!(
             "<iframe width=\"100%\" height=\"{height}\" style=\"height: {height}{unit}\" loading=\"lazy\" title=\"Redis Cluster\" src=\"{address}\"></iframe>"
         )
@@ -405,7 +405,7 @@ pub(crate) fn platform_snippets(
             EmbedMethod::Frame => {
                 (frame(&embedded.height.to_string(), "px"), SnippetPreparation::Nothing)
             }
-            EmbedMethod::Address => (framed.clone(), SnippetPreparation::Nothing),
+            EmbedMethod::Address => (frame_url.clone(), SnippetPreparation::Nothing),
             EmbedMethod::Pen(code) => {
                 (code.to_owned(), SnippetPreparation::CodePen(pen(&frame("100%", ""))))
             }

@@ -58,14 +58,14 @@ pub(super) fn draw(
         }
         (None, None) => FigureCaption { text: task.clone(), ..FigureCaption::default() },
     };
-    let has_own_again = figure.buttons.iter().any(|it| it.lines == [LessonLine::Restart]);
-    let needs_again = !figure.buttons.is_empty() && !has_own_again && !figure.is_replay;
+    let has_restart_button = figure.buttons.iter().any(|it| it.lines == [LessonLine::Restart]);
+    let needs_restart = !figure.buttons.is_empty() && !has_restart_button && !figure.is_replay;
     FigureView {
         description: description(session, members),
         task,
         caption,
         buttons: figure.buttons.iter().map(|it| it.label.clone()).collect(),
-        restart: needs_again.then_some(!figure.presses.is_empty()),
+        restart: needs_restart.then_some(!figure.presses.is_empty()),
         player: figure.is_replay.then(|| player(session).unwrap_or_default()),
     }
 }
@@ -114,27 +114,27 @@ fn result(
         return card.filter(|_| !is_setup);
     };
     let (lang, changes) = (session.page.lang, run.changes_since(&press.before));
-    let is_told = |it: &&Change| {
+    let is_reported = |it: &&Change| {
         latest.at < press.before.at || !matches!(it, Change::Moved { .. } | Change::Deleted { .. })
     };
-    let told = changes.iter().filter(is_told).map(|it| change_text::sentence(lang, run, it));
-    let told: Vec<String> = told.flat_map(|it| sentences_of(&it)).collect();
-    let after =
+    let change_texts = changes.iter().filter(is_reported).map(|it| change_text::sentence(lang, run, it));
+    let change_texts: Vec<String> = change_texts.flat_map(|it| sentences_of(&it)).collect();
+    let untitled =
         |title: &str, sentences| Some(Caption { title: title.into(), has_title: false, sentences });
     match &press.reply {
         _ if press.before.at <= latest.at => {
-            card.map(|it| Caption { sentences: [told, it.sentences].concat(), ..it })
+            card.map(|it| Caption { sentences: [change_texts, it.sentences].concat(), ..it })
         }
-        Some([line, reply]) if told.is_empty() => after(line, sentences_of(&shortened(reply))),
+        Some([line, reply]) if change_texts.is_empty() => untitled(line, sentences_of(&shortened(reply))),
         Some([line, reply]) => {
-            after(line, [sentences_of(&with_full_stop(&shortened(reply))), told].concat())
+            untitled(line, [sentences_of(&with_full_stop(&shortened(reply))), change_texts].concat())
         }
-        None => match [told, sentences_of(&longest_wait(lang, run, members).unwrap_or_default())]
+        None => match [change_texts, sentences_of(&longest_wait(lang, run, members).unwrap_or_default())]
             .concat()
         {
-            told if !told.is_empty() => after("", told),
+            change_texts if !change_texts.is_empty() => untitled("", change_texts),
             _ if is_changing(session, run, latest, press) => card,
-            _ => after("", sentences_of(&word(lang, "figure-unchanged"))),
+            _ => untitled("", sentences_of(&word(lang, "figure-unchanged"))),
         },
     }
 }
@@ -182,7 +182,7 @@ fn with_full_stop(title: &str) -> String {
     if title.ends_with(['.', '?', '…']) { title.to_owned() } else { format!("{title}.") }
 }
 
-/// The caption with as many whole sentences as its lines have room for. They are in `www/css/figure.css`.
+/// The caption with as many whole sentences as its lines have room for. The lines are set in `www/css/figure.css`.
 fn fitted(Caption { title, has_title, sentences }: Caption, window: f64) -> FigureCaption {
     // The caption's letters are larger than those that `width` measures, and its lines are not full.
     let room = (window - 24.0) * if window < 520.0 { 3.0 * 0.78 } else { 2.0 * 0.76 };
@@ -236,10 +236,10 @@ pub(super) fn describe_cluster(session: &Session, members: &Members) -> String {
 }
 
 fn describe_node(lang: Lang, member: &Member, members: &Members) -> String {
-    let own = member.own_entry();
-    let master = own.and_then(|it| it.master);
+    let self_entry = member.own_entry();
+    let master = self_entry.and_then(|it| it.master);
     let master = members.0.iter().find(|it| master.is_some() && it.id == master);
-    let slots = own.map(|it| it.slots.to_string()).unwrap_or_default();
+    let slots = self_entry.map(|it| it.slots.to_string()).unwrap_or_default();
     let (id, detail) = match master {
         _ if member.id.is_none() && !member.is_responsive() => ("figure-node.new", String::new()),
         _ if !member.is_responsive() => ("figure-node.down", String::new()),

@@ -58,17 +58,18 @@ impl StagePositions<'_> {
         if self.stage.client.name.is_empty() && !self.is_server(place) {
             return true;
         }
-        let seats = &self.stage.positions;
-        seats.len() < self.run.shown_servers().len()
+        let node_positions = &self.stage.positions;
+        node_positions.len() < self.run.shown_servers().len()
             && self.is_server(place)
-            && seats.iter().all(|(ix, ..)| Place::Container(*ix) != place)
+            && node_positions.iter().all(|(ix, ..)| Place::Container(*ix) != place)
     }
+    /// The center and the radius of a server's disc, or of the client for any other place.
     fn at(&self, place: Place) -> (Point, f64) {
-        let seat = match place {
+        let position = match place {
             Place::Host => None,
             Place::Container(ix) => self.stage.positions.iter().find(|(server, ..)| *server == ix),
         };
-        seat.map_or((self.stage.client.at, self.stage.client.frame[2] / 2.0), |&(_, at, radius)| {
+        position.map_or((self.stage.client.at, self.stage.client.frame[2] / 2.0), |&(_, at, radius)| {
             (at, radius)
         })
     }
@@ -78,7 +79,7 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     // Packets that stand still would distract from a figure, a lesson's question and its result.
     let is_still = |stage| match stage {
         PartPhase::Predicting { .. } | PartPhase::Solved => true,
-        PartPhase::Watched(seeing) => seeing.end == run.world().now(),
+        PartPhase::Watched(watched) => watched.end == run.world().now(),
         _ => false,
     };
     let is_at_rest = session.embed.figure.is_some()
@@ -89,24 +90,24 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
     if has_hops || !session.playback.playing && is_at_rest {
         return Packets::default();
     }
-    let map = StagePositions { run, stage };
+    let positions = StagePositions { run, stage };
     let now = run.world().now();
     let wall = session.playback.wall_us;
     let flying = run.world().packets();
     let filter = PacketFilter::new(session, run, promotion_in_caption(session).is_some());
     // While paused, any packet can be dropped or delayed.
-    let flying = flying.iter().filter(|(note, _)| !session.playback.playing || filter.shows(note));
-    let flying = flying.filter_map(|(note, _)| visible_packet(&map, note, now)).collect();
-    let ghosts = run.arrived_packets().rev().filter(|(_, note)| filter.shows(note)).filter_map(
-        |(arrived, note)| {
-            let packet = visible_packet(&map, note, now)?;
-            let shown =
+    let flying = flying.iter().filter(|(info, _)| !session.playback.playing || filter.shows(info));
+    let flying = flying.filter_map(|(info, _)| visible_packet(&positions, info, now)).collect();
+    let fading = run.arrived_packets().rev().filter(|(_, info)| filter.shows(info)).filter_map(
+        |(arrived, info)| {
+            let packet = visible_packet(&positions, info, now)?;
+            let fade_out_us =
                 if packet.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
             // Connection attempts to a dead node come ten a second. They are drawn in flight, but leave no trail unless
             // they were lost on the way.
-            let stays =
-                (packet.is_dropped || packet.glyph != Glyph::Handshake) && wall < arrived + shown;
-            (note.ended_at() <= now && stays).then_some(packet)
+            let is_visible =
+                (packet.is_dropped || packet.glyph != Glyph::Handshake) && wall < arrived + fade_out_us;
+            (info.ended_at() <= now && is_visible).then_some(packet)
         },
     );
     let labels = PacketLabels { lang: session.page.lang, run };
@@ -114,7 +115,7 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
         PacketRouter { center: stage.ring.center, walls: &stage.partition_lines, labels: taken };
     let drawn = packets::draw(
         flying,
-        ghosts.collect(),
+        fading.collect(),
         router,
         session.page.prefers_reduced_motion,
         &labels,
@@ -149,31 +150,31 @@ fn add_packet_menu(lang: Lang, flight: &mut Flight, (width, height): (f64, f64))
     flight.menu_at = (beside(flight.at.x, MENU.0, width), beside(flight.at.y, MENU.1, height));
 }
 
-fn visible_packet(map: &StagePositions<'_>, note: &PacketInfo, now: Time) -> Option<VisiblePacket> {
-    let (from, to) = (map.at(note.from), map.at(note.to));
+fn visible_packet(positions: &StagePositions<'_>, info: &PacketInfo, now: Time) -> Option<VisiblePacket> {
+    let (from, to) = (positions.at(info.from), positions.at(info.to));
     // Nothing is drawn for a packet from a node to itself, between clients, or with a hidden end.
-    if from.0 == to.0 || map.is_hidden(note.from) || map.is_hidden(note.to) {
+    if from.0 == to.0 || positions.is_hidden(info.from) || positions.is_hidden(info.to) {
         return None;
     }
-    let way = note.arrives_at.micros_since(note.sent_at).max(1) as f64;
-    let until = note.lost_at.unwrap_or(now);
-    let progress = match (note.lost_at, until.micros_since(note.sent_at)) {
+    let travel_us = info.arrives_at.micros_since(info.sent_at).max(1) as f64;
+    let until = info.lost_at.unwrap_or(now);
+    let progress = match (info.lost_at, until.micros_since(info.sent_at)) {
         // A packet that was dropped as it was sent is drawn halfway.
         (Some(_), 0) => 0.5,
-        (_, gone) => (gone as f64 / way).min(1.0),
+        (_, elapsed_us) => (elapsed_us as f64 / travel_us).min(1.0),
     };
-    let glyph = glyph(note.kind, map.is_server(note.from) && map.is_server(note.to));
+    let glyph = glyph(info.kind, positions.is_server(info.from) && positions.is_server(info.to));
     Some(VisiblePacket {
-        ends: (note.from, note.to),
-        subject: note.subject.and_then(|id| map.run.world().container_of_any_id(id)),
-        id: note.id.0,
+        ends: (info.from, info.to),
+        subject: info.subject.and_then(|id| positions.run.world().container_of_any_id(id)),
+        id: info.id.0,
         glyph,
         from,
         to,
         progress,
         is_error: false,
-        is_dropped: note.lost_at.is_some(),
-        ends_at: note.ended_at().0,
+        is_dropped: info.lost_at.is_some(),
+        ends_at: info.ended_at().0,
     })
 }
 
@@ -184,6 +185,7 @@ struct PacketLabels<'a> {
 }
 
 impl PacketLabels<'_> {
+    /// Whether `place` is a master with slots, and so has a vote.
     fn votes(&self, place: Place) -> bool {
         let Place::Container(ix) = place else { return false };
         let node = self.run.world().node(ix);
@@ -220,19 +222,19 @@ impl PacketTexts for PacketLabels<'_> {
         text(self.lang, packet.glyph.explanation_id(), &self.args(packet))
     }
     fn words(&self, packet: &VisiblePacket, arrived: bool) -> Option<[String; 2]> {
-        let [says, flies, there] = packet.glyph.caption_ids()?;
+        let [label_id, in_flight_id, arrived_id] = packet.glyph.caption_ids()?;
         // Only masters vote, so a vote request to a replica gets no label.
         if packet.glyph == Glyph::AuthRequest && !self.votes(packet.ends.1) {
             return None;
         }
-        let more = match (arrived, packet.is_dropped) {
+        let detail_id = match (arrived, packet.is_dropped) {
             // A broadcast also goes to unreachable nodes, so do not label a lost copy as if it had arrived.
-            (_, true) if there != flies => "was-lost",
-            (true, _) => there,
-            (false, _) => flies,
+            (_, true) if arrived_id != in_flight_id => "was-lost",
+            (true, _) => arrived_id,
+            (false, _) => in_flight_id,
         };
         let args = self.args(packet);
-        Some([text(self.lang, says, &args), text(self.lang, more, &args)])
+        Some([text(self.lang, label_id, &args), text(self.lang, detail_id, &args)])
     }
 }
 

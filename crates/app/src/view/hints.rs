@@ -73,10 +73,10 @@ pub(crate) fn notes(session: &Session, run: &Run) -> Vec<Rich> {
 }
 
 /// Joins the first `MAX_NAMED` names, followed by an ellipsis if there are more.
-fn join_names(all: impl ExactSizeIterator<Item = String>) -> String {
-    let more = if MAX_NAMED < all.len() { ", …" } else { "" };
+fn join_names(names: impl ExactSizeIterator<Item = String>) -> String {
+    let ellipsis = if MAX_NAMED < names.len() { ", …" } else { "" };
     let cut = |text: String| text.chars().take(MAX_CHARS).collect::<String>();
-    all.take(MAX_NAMED).map(cut).collect::<Vec<_>>().join(", ") + more
+    names.take(MAX_NAMED).map(cut).collect::<Vec<_>>().join(", ") + ellipsis
 }
 
 /// The hint that stopping a container has also cut off the servers that share its network.
@@ -116,7 +116,7 @@ fn attached_up(lang: Lang, run: &Run) -> Option<Rich> {
 /// The hint that the last command exists only in another server version than the one that runs.
 fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
     let line = command_before(run, run.world().now())?.1.to_ascii_lowercase();
-    let has_it = |profile: &Profile| {
+    let has_command = |profile: &Profile| {
         let rules = profile.rules();
         match rules.atomic_migration {
             Some(AtomicMigration::Pull) if line.contains("cluster migration ") => true,
@@ -127,8 +127,8 @@ fn other_version(lang: Lang, run: &Run) -> Option<Rich> {
     let needed = Profile::ALL
         .iter()
         .copied()
-        .find(has_it)
-        .filter(|_| !run.world().spec().profiles().iter().any(has_it))?;
+        .find(has_command)
+        .filter(|_| !run.world().spec().profiles().iter().any(has_command))?;
     Some(rich::text(
         lang,
         "hint-other-version",
@@ -174,8 +174,8 @@ fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
         return Some(rich::text(lang, "nodes-removed", &[("who", run.name_of(ix).into())]));
     }
     let has_forgotten = |ix| {
-        let own = until(run.index().of(ix), run.log().len()).iter().rev();
-        own.map(|index| &run.log()[*index])
+        let node_data = until(run.index().of(ix), run.log().len()).iter().rev();
+        node_data.map(|index| &run.log()[*index])
             .take_while(|entry| since <= entry.at)
             .any(|entry| matches!(entry.server_event(), Some(ServerEvent::Forgotten { .. })))
     };
@@ -185,9 +185,9 @@ fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
         peers.any(|(_, peer)| world.container_of_any_id(peer.id()) == Some(ix))
     };
     let (ix, _) = world.nodes().find(|(ix, node)| {
-        let own = node.cluster();
-        own.known_count() == 1
-            && own.me().slots().is_empty()
+        let node_data = node.cluster();
+        node_data.known_count() == 1
+            && node_data.me().slots().is_empty()
             && has_forgotten(*ix)
             && !is_known(*ix)
     })?;
@@ -213,7 +213,7 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
     if nodes.is_empty() {
         return;
     }
-    let with = text(
+    let behind_label = text(
         lang,
         "hint-side-behind",
         &[("who", join_names(nodes.iter().map(|ix| run.name_of(*ix))).into())],
@@ -225,7 +225,7 @@ fn add_client_side(session: &Session, run: &Run, hints: &mut Hints) {
         is_on: side == is_behind,
         ..Button::default()
     };
-    hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(with, true)];
+    hints.sides = vec![side(word(lang, "hint-side-rest"), false), side(behind_label, true)];
     if session.controls.partition_draft.is_none()
         && client_side::node_beside(run, session.foreground()).is_some()
     {

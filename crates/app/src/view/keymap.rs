@@ -25,13 +25,13 @@ pub fn draw(session: &Session) -> Keymap {
     if session.embed.figure.is_some() {
         return Keymap(Vec::new());
     }
-    let named = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
-    let keys = (' '..='~').map(String::from).chain(named);
-    let bound = |key: String| {
+    let named_keys = ["Enter", "Escape", "Home", "End", "PageDown", "PageUp"].map(String::from);
+    let keys = (' '..='~').map(String::from).chain(named_keys);
+    let binding = |key: String| {
         let msg = presenter_key(session, &key).or_else(|| message(session, &key))?;
         screen::allows(session, &msg).then_some((key, msg))
     };
-    Keymap(keys.filter_map(bound).collect())
+    Keymap(keys.filter_map(binding).collect())
 }
 
 /// The message for a key; `None` if it is not bound.
@@ -42,10 +42,10 @@ pub fn message(session: &Session, key: &str) -> Option<Message> {
     if session.opening.is_some() {
         return (key == "Escape").then_some(Message::Share(ShareMessage::CloseOpening));
     }
-    if let Some(asked) = session.page.open_term
+    if let Some(term) = session.page.open_term
         && key == "Escape"
     {
-        return Some(Message::Page(PageMessage::CloseTerm(asked.occurrence)));
+        return Some(Message::Page(PageMessage::CloseTerm(term.occurrence)));
     }
     if session.labs.is_list_open {
         return (key == "Escape").then_some(Message::LabStore(LabStoreMessage::List(false)));
@@ -127,8 +127,8 @@ fn presenter_key(session: &Session, key: &str) -> Option<Message> {
         "PageUp" => false,
         _ => return None,
     };
-    let covered = session.page.dialog.is_some() || session.opening.is_some();
-    if covered { None } else { presentation::remote_message(session, forward) }
+    let is_covered = session.page.dialog.is_some() || session.opening.is_some();
+    if is_covered { None } else { presentation::remote_message(session, forward) }
 }
 
 /// A digit selects that answer to the current question, wherever the focus is.
@@ -139,12 +139,12 @@ fn answer_key(session: &Session, key: &str) -> Option<Message> {
 /// The number of a view opens it.
 fn view(session: &Session, key: &str) -> Option<Message> {
     let view = StageKind::ALL.get(key.parse::<usize>().ok()?.checked_sub(1)?)?;
-    let asks = session
+    let is_predicting = session
         .lessons
         .active
         .as_ref()
         .is_some_and(|at| matches!(at.phase, lessons::PartPhase::Predicting { .. }));
-    (session.screen().has_views && !asks).then_some(Message::Navigate(Navigation::View(*view)))
+    (session.screen().has_views && !is_predicting).then_some(Message::Navigate(Navigation::View(*view)))
 }
 
 /// While the steps of cluster creation are shown, the playback keys move through them.

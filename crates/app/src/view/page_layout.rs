@@ -8,13 +8,13 @@ use slotlab_common::model::Spec;
 
 pub(crate) fn draw(session: &Session) -> Outline {
     let page = &session.page;
-    let is_own =
+    let is_user_lab =
         session.labs.get(session.labs.open().lab).is_some_and(|lab| lab.built_in_name.is_empty());
     // Slotlab generates the files of a pasted cluster, so they get no warning.
-    let is_own = is_own && session.editor.parsed().spec.as_ref().is_none_or(Spec::is_fresh);
+    let is_user_lab = is_user_lab && session.editor.parsed().spec.as_ref().is_none_or(Spec::is_fresh);
     let mut diagnostics = session.editor.parsed().diagnostics.iter();
     Outline {
-        has_file_warnings: is_own
+        has_file_warnings: is_user_lab
             && diagnostics.any(|diagnostic| diagnostic.severity() != Severity::Hint),
         lang: page.lang,
         theme: page.theme,

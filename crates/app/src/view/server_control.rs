@@ -12,17 +12,17 @@ pub(crate) fn draw(session: &Session) -> Vec<Button> {
     if is_building && !session.tools.builder.steps().is_some_and(CreateSteps::is_of_lab) {
         return choices(Some(session.tools.builder.layout().server));
     }
-    let running = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
-    let other =
+    let profiles = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
+    let fixed_button =
         |id| Button { label: word(session.page.lang, id), is_on: true, ..Button::default() };
-    let mut all = match running[..] {
-        [] if session.editor.parsed().spec.is_none() => return vec![other("server-by-tag")],
+    let mut buttons = match profiles[..] {
+        [] if session.editor.parsed().spec.is_none() => return vec![fixed_button("server-by-tag")],
         [] => return Vec::new(),
         [only] => choices(Some(only)),
-        _ => [vec![other("server-mixed")], choices(None)].concat(),
+        _ => [vec![fixed_button("server-mixed")], choices(None)].concat(),
     };
     if is_building || !session.can_switch_server() {
-        all.retain(|choice| choice.is_on);
+        buttons.retain(|choice| choice.is_on);
     }
-    all
+    buttons
 }

@@ -26,51 +26,51 @@ use slotlab_engine::story::{Fault, Metric, Story, StoryMeasurement, StoryOutcome
 
 /// Builds the summary card, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {
-    let NarrationItem::Card(place) = session.side_card()? else { return None };
-    of(session, place)
+    let NarrationItem::Card(story_index) = session.side_card()? else { return None };
+    of(session, story_index)
 }
 
 /// The summary of the failure or operation with this index.
-pub(crate) fn of(session: &Session, place: usize) -> Option<StoryCard> {
+pub(crate) fn of(session: &Session, story_index: usize) -> Option<StoryCard> {
     let run = session.run.as_ref()?;
-    let Some(reach) = story_progress(run, place) else {
-        let card = operation::summary(session.page.lang, run, place)?;
+    let Some(progress) = story_progress(run, story_index) else {
+        let card = operation::summary(session.page.lang, run, story_index)?;
         return Some(StoryCard { restore_button: outage::remedy(session, run), ..card });
     };
     with_narrator(session, run, |narrator| {
         // After a seek back, keep the whole story's numbers, since they also serve to seek forward again.
-        let (title, story) = match &reach {
-            StoryProgress::Chapter(known, chapter) => {
-                (narrator.chapter(known, chapter).title, run.stories().all().nth(place)?)
+        let (title, story) = match &progress {
+            StoryProgress::Chapter(story_so_far, chapter) => {
+                (narrator.chapter(story_so_far, chapter).title, run.stories().all().nth(story_index)?)
             }
-            StoryProgress::Ended(known) => (narrator.title(known), known),
+            StoryProgress::Ended(story_so_far) => (narrator.title(story_so_far), story_so_far),
         };
         // After a seek back, count ongoing durations up to the end of the simulated time, like the other numbers.
-        let until = match &reach {
+        let until = match &progress {
             StoryProgress::Chapter(..) => run.timeline().horizon(),
             StoryProgress::Ended(_) => narrator.now,
         };
-        let mut numbers = story.measurements(until);
+        let mut metrics = story.measurements(until);
         // Omit the detection time if the story begins with the first suspicion.
-        numbers.retain(|number| number.metric != Metric::DetectionTime || 0 < number.value);
-        let mut rows: Vec<FigureRow> = numbers
+        metrics.retain(|measured| measured.metric != Metric::DetectionTime || 0 < measured.value);
+        let mut rows: Vec<FigureRow> = metrics
             .iter()
-            .map(|number| row(session.page.lang, run, narrator, story, number))
+            .map(|measured| row(session.page.lang, run, narrator, story, measured))
             .collect();
-        mark_increments(&mut rows, &numbers);
-        rows.extend(loss_unknown(session.page.lang, &numbers));
+        mark_increments(&mut rows, &metrics);
+        rows.extend(loss_unknown(session.page.lang, &metrics));
         let mut application = outcomes::summary_rows(narrator.lang, run, story)
             .into_iter()
             .map(|(label, value)| plain_row(label, value));
         let is_count = |it: &StoryMeasurement| {
             matches!(it.metric, Metric::Refused | Metric::Unanswered | Metric::Lost)
         };
-        let after_downtimes = numbers.iter().position(is_count).unwrap_or(numbers.len());
+        let after_downtimes = metrics.iter().position(is_count).unwrap_or(metrics.len());
         rows.splice(after_downtimes..after_downtimes, application.next());
         rows.extend(application);
         rows.extend(keys_kept(session.page.lang, run, story, narrator.now));
         Some(StoryCard {
-            story: place,
+            story: story_index,
             title,
             began: narrator.opening(story),
             rows,
@@ -91,9 +91,9 @@ fn row(
     run: &Run,
     narrator: &Narrator<'_>,
     story: &Story,
-    number: &StoryMeasurement,
+    measured: &StoryMeasurement,
 ) -> FigureRow {
-    let (id, is_time) = match number.metric {
+    let (id, is_time) = match measured.metric {
         Metric::DetectionTime => ("card-noticed", true),
         Metric::AgreementTime => ("card-agreed", true),
         Metric::ElectionTime if story.voters().is_empty() => ("card-took-over", true),
@@ -105,38 +105,38 @@ fn row(
         Metric::Unanswered => ("card-unanswered", false),
         Metric::Lost => ("card-lost", false),
     };
-    let value = match number.value {
+    let value = match measured.value {
         value if is_time => narrator.duration(value),
         value if story.has_partial_counts() => format!("≥ {value}"),
         value => value.to_string(),
     };
     let args = narrator.common_args(story);
-    let shown = matches!(
-        number.metric,
+    let shows_moment = matches!(
+        measured.metric,
         Metric::DetectionTime | Metric::AgreementTime | Metric::ElectionTime
     );
-    let moment = number.at.filter(|_| shown).map(|at| seconds(run.zero(), at));
-    let at = number
+    let moment = measured.at.filter(|_| shows_moment).map(|at| seconds(run.zero(), at));
+    let at = measured
         .at
-        .filter(|_| 0 < number.value)
+        .filter(|_| 0 < measured.value)
         .map(|at| cursor_for_time(run.all_narration_steps(), at));
     let is_current = at == Some(narrator.now);
-    let why = duration_reason(story, number.metric).filter(|_| is_current);
+    let reason_id = duration_reason(story, measured.metric).filter(|_| is_current);
     FigureRow {
         label: text(lang, id, &args),
         value,
         at,
         moment: moment.unwrap_or_default(),
         is_current,
-        explanation: why.map(|id| text(lang, id, &args)).unwrap_or_default(),
+        explanation: reason_id.map(|id| text(lang, id, &args)).unwrap_or_default(),
     }
 }
 
 /// The message ID of the sentence that explains why a phase takes as long as it does. In Redis: `clusterCron` (a PING
 /// at the latest when nothing was received for half the node timeout) and `clusterHandleSlaveFailover` (the delay
 /// before votes are requested).
-fn duration_reason(story: &Story, measure: Metric) -> Option<&'static str> {
-    match measure {
+fn duration_reason(story: &Story, kind: Metric) -> Option<&'static str> {
+    match kind {
         _ if story.fault == Fault::ManualFailover => None,
         Metric::DetectionTime => Some("card-why-noticed"),
         Metric::AgreementTime => Some("card-why-agreed"),
@@ -149,18 +149,18 @@ fn duration_reason(story: &Story, measure: Metric) -> Option<&'static str> {
 }
 
 /// Prefixes the durations of the phases after the first with `+`, since each adds to the one before.
-fn mark_increments(rows: &mut [FigureRow], numbers: &[StoryMeasurement]) {
+fn mark_increments(rows: &mut [FigureRow], metrics: &[StoryMeasurement]) {
     let steps = [Metric::AgreementTime, Metric::ElectionTime];
-    for (row, number) in rows.iter_mut().zip(numbers) {
-        if steps.contains(&number.metric) {
+    for (row, measured) in rows.iter_mut().zip(metrics) {
+        if steps.contains(&measured.metric) {
             row.value.insert(0, '+');
         }
     }
 }
 
 /// Stands in for the count of lost writes while no node has taken the slots.
-fn loss_unknown(lang: Lang, numbers: &[StoryMeasurement]) -> Option<FigureRow> {
-    let has = |measure| numbers.iter().any(|number| number.metric == measure);
+fn loss_unknown(lang: Lang, metrics: &[StoryMeasurement]) -> Option<FigureRow> {
+    let has = |kind| metrics.iter().any(|measured| measured.metric == kind);
     (has(Metric::Refused) && !has(Metric::Lost))
         .then(|| plain_row(word(lang, "card-lost"), word(lang, "card-lost-unknown")))
 }
@@ -187,10 +187,10 @@ fn key_in(run: &Run, story: &Story) -> Option<String> {
 }
 
 fn keys_in(keys: Vec<(String, u16)>, story: &Story) -> impl Iterator<Item = String> {
-    let mine = |slot: u16| {
+    let is_story_slot = |slot: u16| {
         let slot = Slot::new(slot);
-        let within = |(first, last): &(Slot, Slot)| slot.is_some_and(|s| *first <= s && s <= *last);
-        story.slots.iter().any(within)
+        let contains_slot = |(first, last): &(Slot, Slot)| slot.is_some_and(|s| *first <= s && s <= *last);
+        story.slots.iter().any(contains_slot)
     };
-    keys.into_iter().filter(move |(_, slot)| mine(*slot)).map(|(key, _)| key)
+    keys.into_iter().filter(move |(_, slot)| is_story_slot(*slot)).map(|(key, _)| key)
 }

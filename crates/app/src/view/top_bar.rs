@@ -43,19 +43,19 @@ pub fn draw(session: &Session) -> TopBar {
 }
 
 /// Puts the count of keys into the status, if there are keys. A detail that names nodes stays in front of it.
-pub(crate) fn count_keys(top: &mut TopBar, data: &DataView, page: &Page) {
-    let has_count = !data.status.is_empty() && top.tone != "pill idle";
+pub(crate) fn count_keys(top_bar: &mut TopBar, data: &DataView, page: &Page) {
+    let has_count = !data.status.is_empty() && top_bar.tone != "pill idle";
     if page.window_size.0 < WIDE_HEADER.0 || page.window_size.1 < WIDE_HEADER.1 {
-        let has_nodes_down = top.tone == "pill weak" && data.totals.served == data.totals.total();
+        let has_nodes_down = top_bar.tone == "pill weak" && data.totals.served == data.totals.total();
         if !has_nodes_down {
-            top.detail =
+            top_bar.detail =
                 if has_count { short_count(page.lang, data.totals) } else { String::new() };
         }
     } else if has_count {
-        let names_nodes = top.tone == "pill weak"
-            || !data.is_own_view && !matches!(top.tone, "pill" | "pill down");
-        let nodes = Some(&top.detail).filter(|it| names_nodes && !it.is_empty());
-        top.detail =
+        let names_nodes = top_bar.tone == "pill weak"
+            || !data.is_own_view && !matches!(top_bar.tone, "pill" | "pill down");
+        let nodes = Some(&top_bar.detail).filter(|it| names_nodes && !it.is_empty());
+        top_bar.detail =
             nodes.map_or_else(|| data.status.clone(), |it| format!("{it} · {}", data.status));
     }
 }

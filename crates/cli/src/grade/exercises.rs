@@ -32,17 +32,17 @@ pub(super) fn find(
         return Ok((library.course_excerpts(hand_ins), None));
     }
     let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
-    let place: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
+    let shown_name: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
     if is_file && text.trim().is_empty() {
-        return Err(format!("{place}: the file is empty"));
+        return Err(format!("{shown_name}: the file is empty"));
     }
     let assignment = Assignment::read(&text);
     let handouts = match &assignment {
         Some(Ok(assignment)) => assignment.exercises.clone(),
         Some(Err(AssignmentError::NewerVersion)) => {
-            return Err(format!("{place}: a newer Slotlab made this assignment"));
+            return Err(format!("{shown_name}: a newer Slotlab made this assignment"));
         }
-        Some(Err(_)) => return Err(format!("{place}: the assignment's link is damaged")),
+        Some(Err(_)) => return Err(format!("{shown_name}: the assignment's link is damaged")),
         None => vec![match Handout::read(&text) {
             Some(handout) => handout,
             None if is_file => Handout::File(text),
@@ -50,7 +50,7 @@ pub(super) fn find(
         }],
     };
     let lesson = |handout| match handout {
-        Handout::File(text) => parse_exercise(&text).map_err(|error| format!("{place}: {error}")),
+        Handout::File(text) => parse_exercise(&text).map_err(|error| format!("{shown_name}: {error}")),
         Handout::BuiltIn(name) => {
             library.assignable(lang).find(|it| it.key() == name).cloned().ok_or_else(|| {
                 let mut names: Vec<&str> = library.exercises(lang).map(Lesson::key).collect();

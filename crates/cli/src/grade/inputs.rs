@@ -17,12 +17,12 @@ const MAX_READ_BYTES: u64 = 257 << 20;
 /// Reads the folders and files among the arguments, with each folder's entries sorted by name. Links come last.
 pub(super) fn read(arguments: &[OsString]) -> Result<Vec<Upload>, String> {
     let (mut batch, mut visited, mut links) = (UploadBatch::default(), BTreeSet::new(), Vec::new());
-    let folders = arguments.iter().filter(|it| Path::new(it).is_dir()).count();
+    let folder_count = arguments.iter().filter(|it| Path::new(it).is_dir()).count();
     for argument in arguments {
         let (path, text) = (Path::new(argument), argument.to_string_lossy());
         if path.is_dir() {
             // If there are several folders, each may belong to one student.
-            let is_named = 1 < folders || names_submitter(&shown_path(path));
+            let is_named = 1 < folder_count || names_submitter(&shown_path(path));
             let prefix = if is_named { shown_path(path) + "/" } else { String::new() };
             read_folder(path, &prefix, &mut visited, &mut batch);
         } else if path.exists() {
@@ -78,24 +78,24 @@ fn read_folder(
     };
     entries.sort_by_key(fs::DirEntry::file_name);
     for entry in entries {
-        let (path, shown) = (entry.path(), format!("{prefix}{}", name(&entry.file_name())));
-        if is_ignored(&shown) || batch.is_full() {
+        let (path, shown_name) = (entry.path(), format!("{prefix}{}", name(&entry.file_name())));
+        if is_ignored(&shown_name) || batch.is_full() {
             continue;
         }
         if path.is_dir() {
-            read_folder(&path, &format!("{shown}/"), visited, batch);
+            read_folder(&path, &format!("{shown_name}/"), visited, batch);
         } else if path.is_file() {
-            read_file(&path, &shown, batch);
+            read_file(&path, &shown_name, batch);
         } else {
-            batch.reject(&shown, UploadError::Unreadable);
+            batch.reject(&shown_name, UploadError::Unreadable);
         }
     }
 }
 
-fn read_file(path: &Path, shown: &str, batch: &mut UploadBatch) {
-    if batch.admit(shown, fs::metadata(path).map_or(0, |about| about.len())) {
+fn read_file(path: &Path, shown_name: &str, batch: &mut UploadBatch) {
+    if batch.admit(shown_name, fs::metadata(path).map_or(0, |metadata| metadata.len())) {
         batch.modified = modified(path);
-        read_from(File::open(path), shown, batch);
+        read_from(File::open(path), shown_name, batch);
     }
 }
 
@@ -105,11 +105,11 @@ fn modified(path: &Path) -> Option<u64> {
     time.duration_since(UNIX_EPOCH).ok()?.as_millis().try_into().ok()
 }
 
-fn read_from(source: std::io::Result<impl Read>, shown: &str, batch: &mut UploadBatch) {
+fn read_from(source: std::io::Result<impl Read>, shown_name: &str, batch: &mut UploadBatch) {
     let mut bytes = Vec::new();
     match source.and_then(|source| source.take(MAX_READ_BYTES).read_to_end(&mut bytes)) {
-        Ok(_) => workbook::add_file(batch, shown, &bytes),
-        Err(_) => batch.reject(shown, UploadError::Unreadable),
+        Ok(_) => workbook::add_file(batch, shown_name, &bytes),
+        Err(_) => batch.reject(shown_name, UploadError::Unreadable),
     }
 }
 

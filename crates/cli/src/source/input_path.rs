@@ -31,9 +31,9 @@ pub(super) fn recognize(name: &str) -> Result<Input, String> {
 
 fn in_folder(folder: &Path) -> Result<Input, String> {
     // With the dot, a folder that is named like a built-in lab is still read from the disk.
-    let whole = Input::Project(folder.join(".").display().to_string());
+    let as_project = Input::Project(folder.join(".").display().to_string());
     if !project::default_compose_files(folder).is_empty() {
-        return Ok(whole);
+        return Ok(as_project);
     }
     let entries = folder.read_dir().map_err(|error| format!("{}: {error}", folder.display()))?;
     let paths = entries.flatten().map(|entry| entry.path());
@@ -42,7 +42,7 @@ fn in_folder(folder: &Path) -> Result<Input, String> {
     names.sort();
     match &names[..] {
         // A `--setup` script may still generate a Compose file.
-        [] => Ok(whole),
+        [] => Ok(as_project),
         [only] => {
             crate::terminal::warn(&format!("reading {only}"));
             Ok(Input::ComposeFile(only.clone()))

@@ -136,9 +136,9 @@ impl<'a> Findings<'a> {
     ) -> Option<Mismatch<'a>> {
         let name = command.first_line();
         let skipped = command.skip_reason.map(|it| format!(". {}", word(Lang::En, it)));
-        let unknown = reply.comparison.is_unchecked && !reply.hangs;
-        if let Some(why) = skipped.or_else(|| unknown.then(|| " depends on your machine".into())) {
-            self.warnings.push((command.line, format!("not checked: `{name}`{why}")));
+        let is_unknown = reply.comparison.is_unchecked && !reply.hangs;
+        if let Some(reason) = skipped.or_else(|| is_unknown.then(|| " depends on your machine".into())) {
+            self.warnings.push((command.line, format!("not checked: `{name}`{reason}")));
             self.unchecked += 1;
             return None;
         }

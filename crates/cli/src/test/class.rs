@@ -19,8 +19,8 @@ pub(super) fn test(path: &Path, text: &str, options: &TestOptions) -> Result<Out
         .iter()
         .filter(|it| *it != path)
         .filter_map(|it| text_file::read(it, MAX_FILE_BYTES).ok());
-    let own: Vec<_> = texts.filter_map(|text| parse_exercise(&text).ok()).collect();
-    let summary = check_class(options.lang, text, &built_in(options.lang), &own)
+    let user_exercises: Vec<_> = texts.filter_map(|text| parse_exercise(&text).ok()).collect();
+    let summary = check_class(options.lang, text, &built_in(options.lang), &user_exercises)
         .map_err(|error| Problem::at(error.line.saturating_sub(1), error.reason(options.lang)))?;
     Ok(Outcome::Passed(format!("{}: {summary}", path.display())))
 }

@@ -60,16 +60,16 @@ pub(super) fn check<'a>(
     let errors = &reply.comparison.unshown_errors;
     let missing = missing_output(command, reply).filter(|_| command.is_compared);
     let edits = missing.map_or_else(|| shortened(&reply.comparison.edits, reply), |it| it.edits);
-    let removes = edits.iter().any(|edit| matches!(edit, Edit::Remove(_)));
+    let removes_lines = edits.iter().any(|edit| matches!(edit, Edit::Remove(_)));
     let update_error = if reply.unanswered.is_some() {
         Some("the command waits for an answer.")
     } else if !errors.is_empty() {
         Some("the command fails or is not simulated. If that is intended, show its error.")
     } else if reply.hangs {
         Some("the command does not end.")
-    } else if removes && reply.is_running {
+    } else if removes_lines && reply.is_running {
         Some("the command does not end. To record the new output, delete the old.")
-    } else if removes && is_unshared {
+    } else if removes_lines && is_unshared {
         Some("the block's cluster name may be mistyped. To record the new output, delete the old.")
     } else {
         None
@@ -154,20 +154,20 @@ pub(super) fn missing_output<'a>(command: &'a Command, reply: &BlockReply) -> Op
 /// Warnings about what the test assumed or could not check, each with the index of its line.
 pub(super) fn warnings(command: &Command, reply: &BlockReply) -> Vec<(usize, String)> {
     let name = command.first_line();
-    let mut found = Vec::new();
+    let mut messages = Vec::new();
     if reply.assumed_yes {
-        found.push(format!("answered `yes`, which the block does not show, to `{name}`"));
+        messages.push(format!("answered `yes`, which the block does not show, to `{name}`"));
     }
     if reply.is_running && reply.lines.is_empty() && !reply.hangs {
-        found.push(format!("`{name}` has printed nothing, and has not ended"));
+        messages.push(format!("`{name}` has printed nothing, and has not ended"));
     } else if reply.timed_out && !reply.hangs {
-        found.push(format!("`{name}` has not ended, and keeps running"));
+        messages.push(format!("`{name}` has not ended, and keeps running"));
     }
     if let count @ 1.. = reply.comparison.omitted_lines {
-        found.push(format!("the block leaves out {count} of the lines of `{name}` without `...`"));
+        messages.push(format!("the block leaves out {count} of the lines of `{name}` without `...`"));
     }
     let discarded = reply.comparison.discarded_errors.iter().take(MAX_ERRORS);
-    found.extend(discarded.map(|it| format!("`{name}` has an error that it does not print: {it}")));
+    messages.extend(discarded.map(|it| format!("`{name}` has an error that it does not print: {it}")));
     let unchecked = reply.comparison.edits.iter().filter_map(|edit| {
         let Edit::Unchecked(at) = *edit else { return None };
         let text = command.output[at].trim();
@@ -176,7 +176,7 @@ pub(super) fn warnings(command: &Command, reply: &BlockReply) -> Vec<(usize, Str
             format!("not confirmed, as it depends on the version, machine or run: {text}"),
         ))
     });
-    found.into_iter().map(|it| (command.line, it)).chain(unchecked).collect()
+    messages.into_iter().map(|it| (command.line, it)).chain(unchecked).collect()
 }
 
 /// The edits with `...` for most of a long output. Questions and errors stay.

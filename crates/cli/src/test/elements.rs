@@ -73,24 +73,24 @@ struct Structure {
 
 impl Structure {
     fn of(text: &str, markup: Markup) -> Structure {
-        let mut all = Structure::default();
+        let mut structure = Structure::default();
         for (event, range) in Parser::new_ext(text, Options::ENABLE_TABLES).into_offset_iter() {
             let ranges = match event {
-                Event::Code(_) => &mut all.code_spans,
+                Event::Code(_) => &mut structure.code_spans,
                 _ if markup == Markup::Html => continue,
                 Event::Start(Tag::CodeBlock(CodeBlockKind::Indented))
                     if markup == Markup::Markdown =>
                 {
-                    &mut all.indented
+                    &mut structure.indented
                 }
-                Event::Start(Tag::BlockQuote(_)) => &mut all.quotations,
-                Event::Start(Tag::Table(_)) => &mut all.tables,
-                Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => &mut all.html,
+                Event::Start(Tag::BlockQuote(_)) => &mut structure.quotations,
+                Event::Start(Tag::Table(_)) => &mut structure.tables,
+                Event::Start(Tag::HtmlBlock) | Event::InlineHtml(_) => &mut structure.html,
                 _ => continue,
             };
             ranges.push(range);
         }
-        all
+        structure
     }
 
     /// The text with spaces in place of what only looks like the start or the end of a tag. Every byte keeps its place.
@@ -118,17 +118,17 @@ pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
     let (_, text) = fences::extract(text);
     let structure = Structure::of(&text, markup);
     let text = structure.visible(text, markup);
-    let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+    let line_ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
     let openings: Vec<_> = OPENING.captures_iter(&text).collect();
     let span = |it: &Captures<'_>| it.get(0).map_or(0..0, |it| it.range());
     let element = |(index, opening): (usize, &Captures<'_>)| {
-        let (own, next) = (span(opening), openings.get(index + 1).map(span));
-        let rest = &text[own.end..next.map_or(text.len(), |it| it.start)];
+        let (tag, next) = (span(opening), openings.get(index + 1).map(span));
+        let rest = &text[tag.end..next.map_or(text.len(), |it| it.start)];
         let is_hash_widget = opening[1].eq_ignore_ascii_case("hash");
         let closing = if is_hash_widget { &WIDGET_CLOSING } else { &CLOSING };
         let inside = closing.find(rest).map(|it| &rest[..it.start()]);
-        let line = ends.partition_point(|end| *end < own.start);
-        let line_start = line.checked_sub(1).map_or(0, |it| ends[it]);
+        let line = line_ends.partition_point(|end| *end < tag.start);
+        let line_start = line.checked_sub(1).map_or(0, |it| line_ends[it]);
         let is_computed = |it: Captures<'_>| {
             it[1].starts_with([':', '{'])
                 || it.get(4).is_some_and(|it| it.as_str().starts_with('{'))
@@ -136,7 +136,7 @@ pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
                 || it[0].contains("{%")
         };
         let is_in = |ranges: &[Range<usize>]| {
-            ranges.iter().any(|it| it.start <= own.start && own.end <= it.end)
+            ranges.iter().any(|it| it.start <= tag.start && tag.end <= it.end)
         };
         // In a row of a Markdown table, a bar is escaped.
         let source = if is_in(&structure.tables) {
@@ -146,10 +146,10 @@ pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
         };
         Element {
             line,
-            earlier_in_line: CLOSING.find_iter(&text[line_start..own.start]).count(),
+            earlier_in_line: CLOSING.find_iter(&text[line_start..tag.start]).count(),
             is_hash_widget,
             attributes: attributes(&source),
-            is_indented: structure.indented.iter().any(|it| it.contains(&own.start)),
+            is_indented: structure.indented.iter().any(|it| it.contains(&tag.start)),
             is_split: markup == Markup::Markdown && !is_in(&structure.html),
             has_comment: inside.is_some_and(|it| it.contains("<!--")),
             is_computed: ATTRIBUTE.captures_iter(&opening[2]).any(is_computed),
@@ -161,13 +161,13 @@ pub(super) fn find(text: &str, markup: Markup) -> Vec<Element> {
 }
 
 fn attributes(text: &str) -> BlockOptions {
-    let mut all = BlockOptions::new();
+    let mut parsed = BlockOptions::new();
     for found in ATTRIBUTE.captures_iter(text) {
         let value = (2..=4).find_map(|it| found.get(it)).map_or("", |it| it.as_str());
         // As in a browser, the first of two attributes with one name counts.
-        all.entry(found[1].to_ascii_lowercase()).or_insert_with(|| decode(value));
+        parsed.entry(found[1].to_ascii_lowercase()).or_insert_with(|| decode(value));
     }
-    all
+    parsed
 }
 
 /// Replaces the character references. Markdown has those of HTML.
@@ -199,11 +199,11 @@ pub(super) fn unchecked_reason(element: &Element) -> Option<&'static str> {
 
 /// The options with which `embed.js` starts the element's frame.
 pub(super) fn frame_options(element: &Element, options: &TestOptions) -> BlockOptions {
-    let mut all = element.attributes.clone();
-    if let Some(key) = all.remove("data-key") {
-        all.insert("key".into(), key);
+    let mut frame = element.attributes.clone();
+    if let Some(key) = frame.remove("data-key") {
+        frame.insert("key".into(), key);
     }
-    all.retain(|name, _| is_option(name) || name == "roles");
-    all.entry("lang".into()).or_insert_with(|| options.lang.tag().into());
-    all
+    frame.retain(|name, _| is_option(name) || name == "roles");
+    frame.entry("lang".into()).or_insert_with(|| options.lang.tag().into());
+    frame
 }

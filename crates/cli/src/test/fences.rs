@@ -33,9 +33,9 @@ pub(super) fn extract(text: &str) -> (Vec<Fence>, String) {
             comment.and_then(|(_, close)| lines[next..].iter().position(|it| it.contains(close)));
         let following =
             if let Some((_, [margin, marks, info])) = FENCE.captures(line).map(|it| it.extract()) {
-                let (code, taken) = read_code(&lines[next + 1..], margin, marks);
+                let (code, line_count) = read_code(&lines[next + 1..], margin, marks);
                 fences.push(Fence { info: info.trim().to_owned(), code, line: next + 1 });
-                taken
+                line_count
             } else {
                 rest.extend(end.is_none().then_some(*line));
                 end.unwrap_or(0)
@@ -72,6 +72,7 @@ fn read_code(lines: &[&str], margin: &str, marks: &str) -> (String, usize) {
     (code, lines.len())
 }
 
+/// The width of a margin in columns. A tab counts as `TAB_WIDTH`.
 fn width(margin: &str) -> usize {
     margin.len() + (TAB_WIDTH - 1) * margin.matches('\t').count()
 }

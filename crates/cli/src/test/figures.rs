@@ -61,8 +61,8 @@ fn check_markup(element: &Element, markup: Markup) -> Result<(), String> {
 }
 
 fn check_widget(element: &Element) -> Result<(), String> {
-    let is_own = |name: &str| WIDGET_OPTIONS.split(' ').any(|it| it == name);
-    if let Some(name) = unknown_attribute(element, is_own) {
+    let is_widget_option = |name: &str| WIDGET_OPTIONS.split(' ').any(|it| it == name);
+    if let Some(name) = unknown_attribute(element, is_widget_option) {
         return Err(format!("<slotlab-hash> has no attribute `{name}`"));
     }
     let is_count = |count| WIDGET_MASTERS.contains(&count) || count == 0 && element.is_figure();
@@ -117,9 +117,9 @@ impl Findings {
     }
 }
 
-/// Fails if a line was mistyped after the first `known` such lines.
-fn check_mistyped(session: &Session, known: usize) -> Result<(), String> {
-    let line = inspect::mistyped_lines(session).into_iter().nth(known);
+/// Fails if a line was mistyped after the first `known_count` such lines.
+fn check_mistyped(session: &Session, known_count: usize) -> Result<(), String> {
+    let line = inspect::mistyped_lines(session).into_iter().nth(known_count);
     line.map_or(Ok(()), |it| Err(format!("`{it}` is not a command or a fault that can run")))
 }
 
@@ -151,8 +151,8 @@ fn check_buttons(session: &mut Session) -> Vec<Result<(), String>> {
 
 fn press(session: &mut Session, index: usize) -> Result<(), String> {
     slotlab_app::session::figure::skip_to_end(session);
-    let known = inspect::mistyped_lines(session).len();
+    let known_count = inspect::mistyped_lines(session).len();
     session.update(Message::Figure(FigureMessage::Press(index)));
     slotlab_app::session::figure::skip_to_end(session);
-    slotlab_app::view::notice(session).map_or_else(|| check_mistyped(session, known), Err)
+    slotlab_app::view::notice(session).map_or_else(|| check_mistyped(session, known_count), Err)
 }

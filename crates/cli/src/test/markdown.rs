@@ -119,18 +119,18 @@ impl Document {
     }
 
     fn scan(&mut self, text: &str, offset: usize, depth: usize) -> Result<(), Problem> {
-        let (mut found, text) = fences::extract(text);
-        let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+        let (mut code_blocks, text) = fences::extract(text);
+        let line_ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
         let mut events = Parser::new(&text).into_offset_iter();
         while let Some((event, range)) = events.next() {
-            let line = ends.partition_point(|end| *end < range.start);
+            let line = line_ends.partition_point(|end| *end < range.start);
             match event {
                 Event::Start(Tag::CodeBlock(_)) => {
                     let mut code = String::new();
                     while let Some((Event::Text(piece), _)) = events.next() {
                         code.push_str(&piece);
                     }
-                    found.push(Fence { info: String::new(), code, line });
+                    code_blocks.push(Fence { info: String::new(), code, line });
                 }
                 Event::Html(html) | Event::InlineHtml(html) => {
                     self.read_html(&html, offset + line)?
@@ -138,8 +138,8 @@ impl Document {
                 _ => {}
             }
         }
-        found.sort_by_key(|it| it.line);
-        for Fence { info, code, line } in found {
+        code_blocks.sort_by_key(|it| it.line);
+        for Fence { info, code, line } in code_blocks {
             if CONTAINER.is_match(&info) && depth < MAX_NESTING {
                 self.scan(&code, offset + line, depth + 1)?;
             } else {

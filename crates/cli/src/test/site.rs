@@ -135,6 +135,7 @@ impl<'a> Site<'a> {
         self.has("_config.yml") || self.has("_config.yaml") || self.has("_posts")
     }
 
+    /// Whether the article's folder, or a folder above it, contains `name`.
     fn has(&self, name: &str) -> bool {
         self.folder.ancestors().any(|folder| folder.join(name).exists())
     }

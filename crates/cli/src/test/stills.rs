@@ -53,12 +53,13 @@ fn draw(
         attributes.insert("lang".into(), header[1].into());
     }
     let mut cluster = Cluster::start(&attributes, site)?;
-    let reel = slotlab_app::view::animation::still(&mut cluster.session, String::new())
+    let frames = slotlab_app::view::animation::still(&mut cluster.session, String::new())
         .ok_or("nothing runs in this element")?;
-    let description = reel.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
-    Ok(Drawing { svg: still::render_frames(&reel).svg(), description })
+    let description = frames.still.as_ref().map(|it| it.description.clone()).unwrap_or_default();
+    Ok(Drawing { svg: still::render_frames(&frames).svg(), description })
 }
 
+/// The texts and coordinates of an SVG, sorted, by which two stills are compared.
 fn content(svg: &str) -> Vec<String> {
     let mut all: Vec<_> = CONTENT
         .captures_iter(svg)
@@ -128,20 +129,20 @@ fn write_all(
 ) -> Result<String, Problem> {
     let text = normalize(&text_file::read(path, MAX_FILE_BYTES).map_err(Problem::new)?);
     let site = Site::of(path, options.root.as_deref());
-    let all = elements::find(&text, site.markup);
+    let all_elements = elements::find(&text, site.markup);
     let is_wanted = |it: &&Element| !it.is_hash_widget && (it.is_figure() || it.image.is_some());
-    let mut taken: Vec<String> =
-        all.iter().filter_map(|it| it.image.as_ref()?.get("src").cloned()).collect();
+    let mut used_sources: Vec<String> =
+        all_elements.iter().filter_map(|it| it.image.as_ref()?.get("src").cloned()).collect();
     let (mut files, mut images, mut report) =
         (Vec::<(PathBuf, String)>::new(), Vec::new(), String::new());
-    for element in all.iter().filter(is_wanted) {
-        let (place, problem) = (format!("{}:{}", path.display(), element.line + 1), |it| {
+    for element in all_elements.iter().filter(is_wanted) {
+        let (location, problem) = (format!("{}:{}", path.display(), element.line + 1), |it| {
             Problem::at(element.line, it)
         });
-        let own = |name: &str| {
+        let image_attribute = |name: &str| {
             element.image.as_ref().and_then(|it| it.get(name)).filter(|it| !it.trim().is_empty())
         };
-        let source = own("src").cloned().unwrap_or_else(|| site.new_image(&taken));
+        let source = image_attribute("src").cloned().unwrap_or_else(|| site.new_image(&used_sources));
         let file = site.image_path(&source).map_err(problem)?;
         let old = read(&file);
         let is_foreign = file.is_file() && !HEADER.is_match(&old)
@@ -149,7 +150,7 @@ fn write_all(
         let reason = unchecked_reason(element)
             .or(is_foreign.then_some("its picture is not one of Slotlab's stills"));
         if let Some(reason) = reason {
-            report += &format!("{place}: warning: not written: {reason}\n");
+            report += &format!("{location}: warning: not written: {reason}\n");
             continue;
         }
         if !element.has_closing_tag {
@@ -162,23 +163,23 @@ fn write_all(
             )));
         }
         // An alternative text that the author has written stays.
-        let written = HEADER.captures(&old).map(|it| decode(&it[2]));
+        let old_description = HEADER.captures(&old).map(|it| decode(&it[2]));
         let is_same = |a: &str, b: &str| a.split_whitespace().eq(b.split_whitespace());
         let is_outdated = |it: &String| {
-            written.iter().any(|old| is_same(it, old)) && !is_same(it, &new.description)
+            old_description.iter().any(|old| is_same(it, old)) && !is_same(it, &new.description)
         };
-        if written.is_none() && own("alt").is_some_and(|it| !is_same(it, &new.description)) {
+        if old_description.is_none() && image_attribute("alt").is_some_and(|it| !is_same(it, &new.description)) {
             report += &format!(
-                "{place}: warning: the alternative text was kept; check that it is true\n"
+                "{location}: warning: the alternative text was kept; check that it is true\n"
             );
         }
-        if own("src").is_none() || own("alt").is_none_or(is_outdated) {
-            let alt = own("alt").filter(|_| own("src").is_none()).unwrap_or(&new.description);
+        if image_attribute("src").is_none() || image_attribute("alt").is_none_or(is_outdated) {
+            let alt = image_attribute("alt").filter(|_| image_attribute("src").is_none()).unwrap_or(&new.description);
             images.push((element, slotlab_app::view::embed_snippets::still_image(&source, alt)));
         }
-        report += &format!("{place}: {}\n", file.display());
+        report += &format!("{location}: {}\n", file.display());
         files.push((file, new.svg));
-        taken.push(source);
+        used_sources.push(source);
     }
     if report.is_empty() {
         return Err(Problem::new("it has no <slotlab-lab figure>"));
@@ -200,10 +201,10 @@ fn save(
         .then(|| update::original_text(path, text, "adding a still"))
         .transpose()?;
     // A file that exists is a still that the article names.
-    let (named, new): (BTreeMap<_, _>, _) =
+    let (existing, new): (BTreeMap<_, _>, _) =
         files.iter().cloned().partition(|(file, _)| file.is_file());
     output::write_new(new).map_err(Problem::new)?;
-    named
+    existing
         .iter()
         .try_for_each(|(file, svg)| output::write_named(file, svg))
         .map_err(Problem::new)?;

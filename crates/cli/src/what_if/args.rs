@@ -72,7 +72,7 @@ pub(crate) struct WhatIfOptions {
     pub(super) quiet: bool,
     /// Whether nothing is left out of the text.
     pub(super) verbose: bool,
-    /// The remarks on the input, which follow the answer.
+    /// The notes on the input, which are printed after the result.
     pub(super) notes: Notes,
     /// A script to rehearse. This and the following are flags of `check` alone.
     pub(super) during: Option<PathBuf>,

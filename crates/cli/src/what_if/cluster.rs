@@ -28,7 +28,7 @@ pub(super) fn read(
 ) -> Result<(Cluster, Option<Script>), Failure> {
     let WhatIfOptions { server, lang, .. } = *options;
     let setup = options.setup.as_deref();
-    let generated = |(spec, files)| {
+    let with_setup = |(spec, files)| {
         Setup::read(setup, lang).map(|setup| Lab { spec, files, caller: Caller::default(), setup })
     };
     let (Lab { mut spec, mut files, caller, setup }, create) = match &options.source {
@@ -38,7 +38,7 @@ pub(super) fn read(
             }
             let spec = script::loopback_of(server.unwrap_or_default(), *port, *count, &[])?;
             (
-                generated((spec, Files::new()))?,
+                with_setup((spec, Files::new()))?,
                 (!empty).then(|| boot::create(*port, *count, *replicas)),
             )
         }
@@ -46,14 +46,14 @@ pub(super) fn read(
             (boot::read_lab(lab, server, setup, lang, &options.notes)?, None)
         }
         ClusterSource::State(paths) => {
-            (generated(state::read(paths, server, lang, &options.notes)?)?, None)
+            (with_setup(state::read(paths, server, lang, &options.notes)?)?, None)
         }
     };
     options.settings.override_pasted(&mut spec);
     let mut world = start_cluster(&spec, create.as_ref());
     let (missing, started_at) = (missing_servers(&world), world.now());
-    let as_listed = check_listing(&world);
-    let setup = setup.filter(|_| as_listed.is_ok()).map(|it| it.with_notes(&options.notes));
+    let listing_check = check_listing(&world);
+    let setup = setup.filter(|_| listing_check.is_ok()).map(|it| it.with_notes(&options.notes));
     if let Some(setup) = &setup {
         setup.prepare(&mut world)?;
         files = Script::files_after(&world, &files);
@@ -67,7 +67,7 @@ pub(super) fn read(
     if matches!(options.tool, Tool::Check { .. }) {
         *outage = diagnose(&world, &spec, create.as_ref(), setup, options);
     }
-    as_listed?;
+    listing_check?;
     let during =
         options.during.as_ref().map(|path| read_script(path, &files, &caller, lang)).transpose()?;
     let spec = world.spec();

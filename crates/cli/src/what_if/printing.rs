@@ -1,4 +1,4 @@
-//! Prints an analysis's output in order: first the result, and then the remarks on the input that the result does not
+//! Prints an analysis's output in order: first the result, and then the notes on the input that the result does not
 //! already contain.
 
 use super::args::{Format, WhatIfOptions};
@@ -41,27 +41,27 @@ pub(super) fn lines_left() -> usize {
     SCREEN_LINES.saturating_sub(terminal::printed_lines())
 }
 
-/// Prints the text that `within` produces for the number of lines available. The remarks are printed in full with
+/// Prints the text that `render` produces for the number of lines available. The notes are printed in full with
 /// `--verbose`, or after a pass that leaves room for them. Otherwise only their number is printed.
 pub(super) fn print_result(
     options: &WhatIfOptions,
     kind: ResultKind,
-    within: impl Fn(usize) -> String,
+    render: impl Fn(usize) -> String,
 ) {
-    let rest =
+    let omitted_text =
         |count: usize| text(options.lang, "what-if-more.remarks", &[("count", count.into())]);
     let height = |text: &str| terminal::wrapped(text).lines().count();
     let mut notes = options.notes.take();
     notes.retain(|note| options.verbose || note.severity < Severity::Hint);
     let reserved =
-        if notes.is_empty() { 0 } else { height(&format!("slotlab: {}", rest(notes.len()))) };
-    let answer = within(lines_left().saturating_sub(reserved));
+        if notes.is_empty() { 0 } else { height(&format!("slotlab: {}", omitted_text(notes.len()))) };
+    let result_text = render(lines_left().saturating_sub(reserved));
     match kind {
-        ResultKind::InputErrors => terminal::print_to_stderr(&answer),
-        ResultKind::Pass | ResultKind::Failure => terminal::print_verbatim(&answer),
+        ResultKind::InputErrors => terminal::print_to_stderr(&result_text),
+        ResultKind::Pass | ResultKind::Failure => terminal::print_verbatim(&result_text),
     }
     let mut omitted = 0;
-    for note in not_yet_printed(notes, &answer) {
+    for note in not_yet_printed(notes, &result_text) {
         if options.verbose
             || kind == ResultKind::Pass && height(&note.line()) + reserved <= lines_left()
         {
@@ -71,25 +71,25 @@ pub(super) fn print_result(
         }
     }
     if 0 < omitted {
-        terminal::warn(&rest(omitted));
+        terminal::warn(&omitted_text(omitted));
     }
 }
 
-/// Prints the headline of `--quiet` or `--csv`, and the remarks.
+/// Prints the headline of `--quiet` or `--csv`, and the notes.
 pub(super) fn print_headline(options: &WhatIfOptions, headline: &Headline) {
-    let all = headline.to_text();
+    let full_text = headline.to_text();
     match options.format {
         Format::Json => return,
-        Format::Csv => terminal::log(terminal::wrapped(&all)),
+        Format::Csv => terminal::log(terminal::wrapped(&full_text)),
         Format::Text | Format::Svg => terminal::print(&headline.title),
     }
-    print_notes(options, &all);
+    print_notes(options, &full_text);
 }
 
-/// Prints the remarks that are still held back, except those that `said`, the text printed so far, already contains.
-pub(super) fn print_notes(options: &WhatIfOptions, said: &str) {
+/// Prints the notes that are still held back, except those that `printed`, the text printed so far, already contains.
+pub(super) fn print_notes(options: &WhatIfOptions, printed: &str) {
     let has_hints = options.verbose || options.format != Format::Text;
-    for note in not_yet_printed(options.notes.take(), said) {
+    for note in not_yet_printed(options.notes.take(), printed) {
         let is_shown = match note.severity {
             Severity::Error => true,
             Severity::Warning => !options.quiet,
@@ -101,11 +101,11 @@ pub(super) fn print_notes(options: &WhatIfOptions, said: &str) {
     }
 }
 
-/// The notes whose text is not already in `said`, the most severe first.
-fn not_yet_printed(mut notes: Vec<Note>, said: &str) -> Vec<Note> {
+/// The notes whose text is not already in `printed`, the most severe first.
+fn not_yet_printed(mut notes: Vec<Note>, printed: &str) -> Vec<Note> {
     let unwrapped = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
-    let said = unwrapped(said);
-    notes.retain(|note| !said.contains(&unwrapped(&note.text)));
+    let printed = unwrapped(printed);
+    notes.retain(|note| !printed.contains(&unwrapped(&note.text)));
     notes.sort_by_key(|note| note.severity);
     notes
 }

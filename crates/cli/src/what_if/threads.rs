@@ -22,14 +22,14 @@ pub(super) fn pool(threads: Option<NonZeroU8>) -> Result<ThreadPool, String> {
         .map_err(|error| format!("--threads: {error}"))
 }
 
-/// Runs an analysis until it is done or `goes_on` returns false.
+/// Runs an analysis until it is done or `keep_going` returns false.
 pub(super) fn run_while<A: Analysis + Send>(
     pool: &ThreadPool,
     analysis: &mut A,
-    goes_on: impl Fn(&A) -> bool + Sync,
+    keep_going: impl Fn(&A) -> bool + Sync,
 ) {
-    let is_running = |analysis: &A| !analysis.is_done() && goes_on(analysis);
-    let (before, _) = analysis.progress();
+    let is_running = |analysis: &A| !analysis.is_done() && keep_going(analysis);
+    let (done_before, _) = analysis.progress();
     let analysis = Mutex::new(analysis);
     let lock = || analysis.lock().unwrap_or_else(PoisonError::into_inner);
     // Each pass ends when the next job needs the outputs of all earlier ones, as the fix does.
@@ -43,7 +43,7 @@ pub(super) fn run_while<A: Analysis + Send>(
                 analysis.accept(output);
                 let (done, total) = analysis.progress();
                 progress::show(Some(
-                    [done, total].map(|it| it.saturating_sub(before) as usize).into(),
+                    [done, total].map(|it| it.saturating_sub(done_before) as usize).into(),
                 ));
             });
         });
@@ -51,6 +51,7 @@ pub(super) fn run_while<A: Analysis + Send>(
     progress::show(None);
 }
 
+/// Prints the expected duration if it exceeds `ESTIMATE_THRESHOLD`.
 pub(super) fn announce(analysis: &impl Analysis, pool: &ThreadPool) {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let threads = pool.current_num_threads().min(cores);

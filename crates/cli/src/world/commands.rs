@@ -95,8 +95,8 @@ fn line_of(name: &str, words: &[bytes::Bytes]) -> String {
     let mut line = name.as_bytes().to_vec();
     for word in words {
         line.push(b' ');
-        let plain = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
-        if !word.is_empty() && word.iter().all(plain) {
+        let is_plain = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+        if !word.is_empty() && word.iter().all(is_plain) {
             line.extend_from_slice(word)
         } else {
             quote::quoted(word, &mut line)
@@ -107,8 +107,8 @@ fn line_of(name: &str, words: &[bytes::Bytes]) -> String {
 
 fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> CommandReply {
     match live(&simulation.world, line) {
-        Err(trouble) => Some(error(&trouble)),
-        Ok(ScriptRequest::Output(said)) => Some(lines(&said)),
+        Err(message) => Some(error(&message)),
+        Ok(ScriptRequest::Output(output)) => Some(lines(&output)),
         Ok(ScriptRequest::Apply(actions)) => {
             for action in &actions {
                 if let Err(refusal) = simulation.apply_action(action) {
@@ -118,9 +118,9 @@ fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> Command
             let notes = directive_notes(&actions);
             Some(if notes.is_empty() { Reply::OK } else { lines(&notes) })
         }
-        Ok(ScriptRequest::WaitForPacket(catch)) => {
+        Ok(ScriptRequest::WaitForPacket(packet_wait)) => {
             let until = simulation.world.now() + WAIT_TIMEOUT;
-            simulation.wait_for_packet(from, catch, until);
+            simulation.wait_for_packet(from, packet_wait, until);
             None
         }
     }
@@ -129,35 +129,35 @@ fn directive(simulation: &mut Simulation, line: &str, from: ClientId) -> Command
 /// Runs several directives, one per line, up to the first error. A directive that waits for a packet is refused, and
 /// must be sent on its own.
 fn run_script(simulation: &mut Simulation, script: &str) -> Reply {
-    let mut said = String::new();
+    let mut output = String::new();
     for line in script.lines().map(str::trim) {
         if line.is_empty() || line.starts_with('#') {
             continue;
         }
         match live(&simulation.world, line) {
-            Err(trouble) => return error(&format!("{line}: {trouble}")),
+            Err(message) => return error(&format!("{line}: {message}")),
             Ok(ScriptRequest::WaitForPacket(_)) => {
                 return error(&format!("{line}: not supported in a script"));
             }
-            Ok(ScriptRequest::Output(more)) => said += &more,
+            Ok(ScriptRequest::Output(more)) => output += &more,
             Ok(ScriptRequest::Apply(actions)) => {
-                said += &directive_notes(&actions);
+                output += &directive_notes(&actions);
                 for action in &actions {
                     if let Err(refusal) = simulation.apply_action(action) {
-                        let why = refusal_message(&simulation.world, &refusal);
-                        return error(&format!("{line}: {why}"));
+                        let reason = refusal_message(&simulation.world, &refusal);
+                        return error(&format!("{line}: {reason}"));
                     }
                 }
             }
         }
     }
-    if said.is_empty() { Reply::OK } else { lines(&said) }
+    if output.is_empty() { Reply::OK } else { lines(&output) }
 }
 
 fn link_to(simulation: &mut Simulation, page: &str) -> Reply {
     match record::link(&simulation.recording(), page) {
         Ok(link) => Reply::bulk(link),
-        Err(trouble) => error(&trouble),
+        Err(message) => error(&message),
     }
 }
 
@@ -173,45 +173,45 @@ fn set_speed(simulation: &mut Simulation, speed: &str) -> Reply {
 
 fn clock(simulation: &Simulation) -> String {
     let (world, clock) = (&simulation.world, &simulation.clock);
-    let since = world.now().micros_since(world.spec().start);
+    let running_us = world.now().micros_since(world.spec().start);
     let late = clock.now().micros_since(world.now());
     format!(
         "unix_ms:{}\nrunning_ms:{}\nspeed:{}\nlate_us:{late}",
         world.now().unix_ms(),
-        since / 1000,
+        running_us / 1000,
         clock.speed()
     )
 }
 
 fn usage(name: &str) -> String {
-    let row = SERVE_SUBCOMMANDS.iter().find(|[own, ..]| *own == name);
+    let row = SERVE_SUBCOMMANDS.iter().find(|[row_name, ..]| *row_name == name);
     row.map(|[name, args, _]| format!("{} {args}", name.to_uppercase())).unwrap_or_default()
 }
 
 fn help() -> String {
-    let mut said = String::from("SLOTLAB <directive> [<word> ...]. Directives are:");
+    let mut output = String::from("SLOTLAB <directive> [<word> ...]. Directives are:");
     let live = DIRECTIVES.iter().filter(|directive| directive.is_live());
-    let all = live
+    let rows = live
         .map(|directive| [directive.name, directive.args, directive.description])
         .chain(SERVE_SUBCOMMANDS);
-    for [name, args, description] in all {
+    for [name, args, description] in rows {
         let usage = format!("{} {args}", name.to_uppercase());
-        said += &format!("\n{}\n    {description}", usage.trim_end());
+        output += &format!("\n{}\n    {description}", usage.trim_end());
     }
-    said
+    output
 }
 
 /// An `ERR` reply with this message on one line.
-pub(crate) fn error(trouble: &str) -> Reply {
-    Reply::error(format!("ERR {}", trouble.trim_end().replace(['\r', '\n'], " ")))
+pub(crate) fn error(message: &str) -> Reply {
+    Reply::error(format!("ERR {}", message.trim_end().replace(['\r', '\n'], " ")))
 }
 
 /// A status reply for one line of text, or an array of them for several.
 pub(crate) fn lines(text: &str) -> Reply {
-    let mut all: Vec<Reply> =
+    let mut replies: Vec<Reply> =
         text.trim_end().lines().map(|line| Reply::Simple(line.to_owned().into())).collect();
-    match all.len() {
-        1 => all.remove(0),
-        _ => Reply::Array(all),
+    match replies.len() {
+        1 => replies.remove(0),
+        _ => Reply::Array(replies),
     }
 }

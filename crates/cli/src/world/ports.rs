@@ -24,29 +24,29 @@ impl Simulation {
 
     /// Asks for ports to be opened and closed. The returned channel disconnects when that is done.
     pub(super) fn sync_ports(&mut self) -> Receiver<()> {
-        let (pending, done) = channel();
+        let (done_sender, done) = channel();
         let ip = self.bind;
         let mut targets = boot::ports(self.world.spec());
         for (&ix, &port) in &self.assigned_ports {
             targets.entry(port).or_insert_with(|| self.world.entry_address(Place::Host, ix));
         }
         // A server that was added to the running lab has its own port from now on.
-        for (&port, &there) in &targets {
+        for (&port, &target) in &targets {
             if self.ports.iter().all(|(known, _)| known.listen_address.port() != port) {
                 self.ports.push((
-                    PortMap { listen_address: SocketAddr::new(ip, port), simulated_address: there },
+                    PortMap { listen_address: SocketAddr::new(ip, port), simulated_address: target },
                     false,
                 ));
             }
         }
         for (port, is_open) in &mut self.ports {
-            let there =
+            let target =
                 targets.get(&port.listen_address.port()).copied().unwrap_or(port.simulated_address);
-            let wanted = self.world.is_served(there) && !self.world.rejects_host(there);
-            if (wanted, there) != (*is_open, port.simulated_address) {
-                (*is_open, port.simulated_address) = (wanted, there);
+            let should_be_open = self.world.is_served(target) && !self.world.rejects_host(target);
+            if (should_be_open, target) != (*is_open, port.simulated_address) {
+                (*is_open, port.simulated_address) = (should_be_open, target);
                 // The send fails only if the socket tasks have ended.
-                _ = self.port_changes.send((*port, wanted, pending.clone()));
+                _ = self.port_changes.send((*port, should_be_open, done_sender.clone()));
             }
         }
         done

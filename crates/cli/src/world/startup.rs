@@ -24,17 +24,17 @@ impl Simulation {
     /// Runs `redis-cli --cluster create` to its end, and until all nodes see the cluster as ok.
     pub(super) fn join(&mut self, create: &Action) -> Result<(), String> {
         // Wait until the servers have read their files.
-        let servers = self.ports.len() as u64;
-        let ready = self.world.spec().start.plus_micros(servers * 10_000 + 50_000);
+        let server_count = self.ports.len() as u64;
+        let ready = self.world.spec().start.plus_micros(server_count * 10_000 + 50_000);
         self.world.run_until(ready, &mut self.collector);
         let limit = self.world.now() + CREATE_TIMEOUT;
-        let mut printed =
+        let mut captured =
             CapturedOutput { text: String::new(), code: None, collector: &mut self.collector };
         self.recorder
-            .apply_action(&mut self.world, create, &mut printed)
-            .map_err(|why| why.to_string())?;
-        while printed.code.is_none() && self.world.step_event(limit, &mut printed) {}
-        let (code, text) = (printed.code, printed.text);
+            .apply_action(&mut self.world, create, &mut captured)
+            .map_err(|refusal| refusal.to_string())?;
+        while captured.code.is_none() && self.world.step_event(limit, &mut captured) {}
+        let (code, text) = (captured.code, captured.text);
         if code != Some(0) {
             return Err(text.trim_end().to_owned());
         }

@@ -42,10 +42,10 @@ impl Simulation {
             self.collector.fallback_port?,
             &self.assigned_ports,
         );
-        let others = self.collector.replies.remove(&client).unwrap_or_default();
+        let plain_output = self.collector.replies.remove(&client).unwrap_or_default();
         let (mut output, mut copied) = (Vec::new(), 0);
         for PendingReply { offset, mut reply, protocol } in pending {
-            output.extend_from_slice(&others[copied..offset]);
+            output.extend_from_slice(&plain_output[copied..offset]);
             copied = offset;
             let (mut original, start) = (Vec::new(), output.len());
             reply.encode_into(protocol, &mut original);
@@ -53,7 +53,7 @@ impl Simulation {
             reply.encode_into(protocol, &mut output);
             connection.removed_bytes += original.len().saturating_sub(output.len() - start);
         }
-        output.extend_from_slice(&others[copied..]);
+        output.extend_from_slice(&plain_output[copied..]);
         self.collector.replies.insert(client, output);
         (REPORT_BYTES <= connection.removed_bytes)
             .then(|| std::mem::take(&mut connection.removed_bytes) as u64)

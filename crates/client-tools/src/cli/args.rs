@@ -227,11 +227,11 @@ pub fn parse(argv: &[String]) -> Result<Options, EarlyExit> {
     let mut options = Options::default();
     let mut at = 0;
     while let Some(word) = argv.get(at) {
-        let taken = match options.modes.take(word, argv.get(at + 1))? {
+        let parsed = match options.modes.take(word, argv.get(at + 1))? {
             0 => take_option(&mut options, word, &argv[at + 1..])?,
             count => ParsedOption::Words(count),
         };
-        at += match taken {
+        at += match parsed {
             ParsedOption::Words(count) => count,
             ParsedOption::CommandStart => {
                 options.command = argv[at..].to_vec();
@@ -315,6 +315,7 @@ fn words_before_option(words: &[String]) -> Vec<String> {
     words.iter().take_while(|word| !word.starts_with('-')).cloned().collect()
 }
 
+/// Applies an option that has no value. Returns `false` if `name` is not such an option.
 fn set_flag(options: &mut Options, name: &str) -> bool {
     let cluster = &mut options.cluster_options;
     match name {
@@ -348,6 +349,7 @@ fn set_flag(options: &mut Options, name: &str) -> bool {
     true
 }
 
+/// Applies an option that has a value. Returns `false` if `name` is not such an option.
 fn set_value(options: &mut Options, name: &str, value: &str) -> bool {
     let cluster = &mut options.cluster_options;
     let text = || Some(value.to_owned());

@@ -19,10 +19,10 @@ const DEFAULT_PIPE_TIMEOUT: Millis = Millis(30_000);
 const END_MARKER: &str = "slotlab-end-of-input";
 
 /// All of standard input.
-pub(super) fn read_stdin(tape: &mut ReplayLog) -> Flow<Vec<u8>> {
+pub(super) fn read_stdin(log: &mut ReplayLog) -> Flow<Vec<u8>> {
     let mut input = Vec::new();
     while let CliAnswer::Line(Some(bytes)) =
-        tape.request(Request::ReadBytes { max_bytes: READ_SIZE, is_confirmation: false })?
+        log.request(Request::ReadBytes { max_bytes: READ_SIZE, is_confirmation: false })?
     {
         input.extend_from_slice(&bytes);
     }
@@ -30,59 +30,59 @@ pub(super) fn read_stdin(tape: &mut ReplayLog) -> Flow<Vec<u8>> {
 }
 
 /// Connects, or sends the next command. The session stays in its first phase until it exits.
-pub(super) fn advance(state: &mut SessionState, tape: &mut ReplayLog) -> Flow<CliPhase> {
+pub(super) fn advance(state: &mut SessionState, log: &mut ReplayLog) -> Flow<CliPhase> {
     let setup = state.setup.clone();
     state.bulk = Some(match state.bulk.take() {
-        None if !state.connection.open(tape, &setup.options, OnFailure::Print)? => {
+        None if !state.connection.open(log, &setup.options, OnFailure::Print)? => {
             return Err(Stop::Exit(1));
         }
         None if setup.options.modes.pipe => {
-            BulkProgress::Pipe { input: read_stdin(tape)?.into(), replies: 0, errors: 0 }
+            BulkProgress::Pipe { input: read_stdin(log)?.into(), replies: 0, errors: 0 }
         }
         None => BulkProgress::Scan { cursor: "0".into() },
-        Some(BulkProgress::Scan { cursor }) => scan(state, tape, cursor)?,
+        Some(BulkProgress::Scan { cursor }) => scan(state, log, cursor)?,
         Some(BulkProgress::Pipe { mut input, replies, errors }) => {
             let Some(words) = next_command(&mut input) else {
-                return fail(tape, "redis-cli: --pipe with malformed input is not simulated\n");
+                return fail(log, "redis-cli: --pipe with malformed input is not simulated\n");
             };
             if words.is_empty() {
-                return finish_pipe(state, tape, replies, errors);
+                return finish_pipe(state, log, replies, errors);
             }
-            let failed = pipe(tape, Argv::new(words))?.as_error().is_some();
+            let failed = pipe(log, Argv::new(words))?.as_error().is_some();
             BulkProgress::Pipe { input, replies: replies + 1, errors: errors + u64::from(failed) }
         }
     });
     Ok(CliPhase::Begin)
 }
 
-fn fail<T>(tape: &mut ReplayLog, message: impl Into<Bytes>) -> Flow<T> {
-    tape.print_stderr(message);
+fn fail<T>(log: &mut ReplayLog, message: impl Into<Bytes>) -> Flow<T> {
+    log.print_stderr(message);
     Err(Stop::Exit(1))
 }
 
-fn scan(state: &SessionState, tape: &mut ReplayLog, cursor: Bytes) -> Flow<BulkProgress> {
+fn scan(state: &SessionState, log: &mut ReplayLog, cursor: Bytes) -> Flow<BulkProgress> {
     let setup = &state.setup;
     let mut words = vec![b"SCAN".to_vec(), cursor.to_vec()];
     words.extend(setup.options.modes.pattern.iter().flat_map(|it| [b"MATCH".to_vec(), it.clone()]));
-    let Some(reply) = tape.call(LINK, Argv::new(words))? else {
-        return fail(tape, "\nI/O error\n");
+    let Some(reply) = log.call(LINK, Argv::new(words))? else {
+        return fail(log, "\nI/O error\n");
     };
     let parts = match as_received(reply, state.connection.protocol) {
-        Reply::Error(text) => return fail(tape, [b"SCAN error: ", &text[..], b"\n"].concat()),
+        Reply::Error(text) => return fail(log, [b"SCAN error: ", &text[..], b"\n"].concat()),
         Reply::Array(parts) => parts,
         _ => Vec::new(),
     };
     let [Reply::Bulk(cursor), Reply::Array(keys)] = &parts[..] else {
-        return fail(tape, "Non ARRAY response from SCAN!\n");
+        return fail(log, "Non ARRAY response from SCAN!\n");
     };
     let style = if setup.format == ReplyFormat::Standard { setup.format } else { ReplyFormat::Raw };
     if !keys.is_empty() {
-        tape.print_stdout(
+        log.print_stdout(
             keys.iter().flat_map(|key| format(key, style, false)).collect::<Vec<u8>>(),
         );
     }
     if setup.options.interval != Millis(0) {
-        tape.request(Request::Sleep(setup.options.interval))?;
+        log.request(Request::Sleep(setup.options.interval))?;
     }
     if cursor == "0" {
         Err(Stop::Exit(0))
@@ -92,39 +92,39 @@ fn scan(state: &SessionState, tape: &mut ReplayLog, cursor: Bytes) -> Flow<BulkP
 }
 
 /// Sends a command. Of the replies only errors are shown.
-fn pipe(tape: &mut ReplayLog, argv: Argv) -> Flow<Reply> {
-    let Some(reply) = tape.call(LINK, argv)? else {
-        return fail(tape, "Error reading replies from server\n");
+fn pipe(log: &mut ReplayLog, argv: Argv) -> Flow<Reply> {
+    let Some(reply) = log.call(LINK, argv)? else {
+        return fail(log, "Error reading replies from server\n");
     };
     if let Reply::Error(text) = &reply {
-        tape.print_stderr([&text[..], b"\n"].concat());
+        log.print_stderr([&text[..], b"\n"].concat());
     }
     Ok(reply)
 }
 
 fn finish_pipe<T>(
     state: &SessionState,
-    tape: &mut ReplayLog,
+    log: &mut ReplayLog,
     mut replies: u64,
     mut errors: u64,
 ) -> Flow<T> {
-    tape.print_stdout("All data transferred. Waiting for the last reply...\n");
-    let reply = pipe(tape, Argv::new(["ECHO", END_MARKER]))?;
+    log.print_stdout("All data transferred. Waiting for the last reply...\n");
+    let reply = pipe(log, Argv::new(["ECHO", END_MARKER]))?;
     if reply == Reply::bulk(END_MARKER) {
-        tape.print_stdout("Last reply received from server.\n");
+        log.print_stdout("Last reply received from server.\n");
     } else {
         // Without a password, for example, the marker never comes back.
         let timeout = state.setup.options.modes.pipe_timeout.unwrap_or(DEFAULT_PIPE_TIMEOUT);
-        tape.request(if timeout.0 == 0 {
+        log.request(if timeout.0 == 0 {
             Request::Listen { link: LINK }
         } else {
             Request::Sleep(timeout)
         })?;
-        tape.print_stderr(format!("No replies for {} seconds: exiting.\n", timeout.0 / 1000));
+        log.print_stderr(format!("No replies for {} seconds: exiting.\n", timeout.0 / 1000));
         replies += 1;
         errors += 1 + u64::from(reply.as_error().is_some());
     }
-    tape.print_stdout(format!("errors: {errors}, replies: {replies}\n"));
+    log.print_stdout(format!("errors: {errors}, replies: {replies}\n"));
     Err(Stop::Exit(i32::from(0 < errors)))
 }
 

@@ -82,7 +82,7 @@ impl CliConnection {
     /// succeeded.
     pub fn open(
         &mut self,
-        tape: &mut ReplayLog,
+        log: &mut ReplayLog,
         options: &Options,
         on_failure: OnFailure,
     ) -> Flow<bool> {
@@ -93,37 +93,37 @@ impl CliConnection {
         }
         self.protocol = Protocol::Resp2;
         let request = Request::Connect { link: LINK, host: self.host.clone(), port: self.port };
-        if let CliAnswer::NotConnected(why) = tape.request(request)? {
+        if let CliAnswer::NotConnected(reason) = log.request(request)? {
             self.is_open = false;
             if on_failure == OnFailure::Print {
                 let (host, port) = (&self.host, self.port);
-                tape.print_stderr(
-                    tape.reword(&format!("Could not connect to Redis at {host}:{port}: {why}\n")),
+                log.print_stderr(
+                    log.reword(&format!("Could not connect to Redis at {host}:{port}: {reason}\n")),
                 );
-                tape.mark_last(KnownError::of_connection(port, &why));
+                log.mark_last(KnownError::of_connection(port, &reason));
             }
             return Ok(false);
         }
         self.is_open = true;
-        Ok(self.log_in(tape, options)?
-            && self.select(tape)?
-            && self.switch_protocol(tape, options)?)
+        Ok(self.log_in(log, options)?
+            && self.select(log)?
+            && self.switch_protocol(log, options)?)
     }
 
-    fn log_in(&mut self, tape: &mut ReplayLog, options: &Options) -> Flow<bool> {
+    fn log_in(&mut self, log: &mut ReplayLog, options: &Options) -> Flow<bool> {
         let Some(password) = &options.auth else { return Ok(true) };
         let words = ["AUTH"].into_iter().chain(options.user.as_deref()).chain([password.as_str()]);
         let login = Argv::new(words.map(|word| word.as_bytes().to_vec()));
-        self.prepare(tape, login, "AUTH failed: ")
+        self.prepare(log, login, "AUTH failed: ")
     }
     /// Selects `wanted_db` unless it is already selected. Returns whether that succeeded.
-    pub fn select(&mut self, tape: &mut ReplayLog) -> Flow<bool> {
+    pub fn select(&mut self, log: &mut ReplayLog) -> Flow<bool> {
         let db = self.wanted_db;
         if db == self.db {
             return Ok(true);
         }
         let command = Argv::from(format!("SELECT {db}").as_str());
-        let selected = self.prepare(tape, command, &format!("SELECT {db} failed: "))?;
+        let selected = self.prepare(log, command, &format!("SELECT {db} failed: "))?;
         if selected {
             self.db = db;
         } else {
@@ -131,26 +131,26 @@ impl CliConnection {
         }
         Ok(selected)
     }
-    fn switch_protocol(&mut self, tape: &mut ReplayLog, options: &Options) -> Flow<bool> {
+    fn switch_protocol(&mut self, log: &mut ReplayLog, options: &Options) -> Flow<bool> {
         if !options.resp3 {
             return Ok(true);
         }
-        let switched = self.prepare(tape, Argv::from("HELLO 3"), "HELLO 3 failed: ")?;
+        let switched = self.prepare(log, Argv::from("HELLO 3"), "HELLO 3 failed: ")?;
         if switched {
             self.protocol = Protocol::Resp3;
         }
         Ok(switched)
     }
-    /// Sends a setup command that the user did not type. Prints only an error, after `complaint`, and returns whether
+    /// Sends a setup command that the user did not type. Prints only an error, after `error_prefix`, and returns whether
     /// it succeeded.
-    fn prepare(&mut self, tape: &mut ReplayLog, argv: Argv, complaint: &str) -> Flow<bool> {
-        match tape.call(LINK, argv)? {
+    fn prepare(&mut self, log: &mut ReplayLog, argv: Argv, error_prefix: &str) -> Flow<bool> {
+        match log.call(LINK, argv)? {
             None => {
-                tape.print_stderr("\nI/O error\n");
+                log.print_stderr("\nI/O error\n");
                 Ok(false)
             }
             Some(Reply::Error(text)) => {
-                tape.print_stderr([complaint.as_bytes(), &text[..], b"\n"].concat());
+                log.print_stderr([error_prefix.as_bytes(), &text[..], b"\n"].concat());
                 Ok(false)
             }
             Some(_) => Ok(true),
@@ -158,7 +158,7 @@ impl CliConnection {
     }
     /// Sends `ASKING`, which tells the node that the next command follows an `ASK` redirection. Returns whether it
     /// succeeded.
-    pub fn send_asking(&mut self, tape: &mut ReplayLog) -> Flow<bool> {
-        self.prepare(tape, Argv::from("ASKING"), "ASKING failed: ")
+    pub fn send_asking(&mut self, log: &mut ReplayLog) -> Flow<bool> {
+        self.prepare(log, Argv::from("ASKING"), "ASKING failed: ")
     }
 }

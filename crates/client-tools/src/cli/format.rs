@@ -10,7 +10,7 @@ use slotlab_common::primitives::resp::Protocol;
 
 /// A reply as it arrives over this protocol: RESP2 has no maps, sets, doubles and pushes.
 pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {
-    let all = |items: Vec<Reply>| items.into_iter().map(|i| as_received(i, protocol)).collect();
+    let convert_all = |items: Vec<Reply>| items.into_iter().map(|i| as_received(i, protocol)).collect();
     let resp3 = protocol == Protocol::Resp3;
     match reply {
         Reply::ByProtocol(forms) => {
@@ -22,12 +22,12 @@ pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {
             let pair = |(k, v)| (as_received(k, protocol), as_received(v, protocol));
             Reply::Map(pairs.into_iter().map(pair).collect())
         }
-        Reply::Set(items) if resp3 => Reply::Set(all(items)),
-        Reply::Push(items) if resp3 => Reply::Push(all(items)),
+        Reply::Set(items) if resp3 => Reply::Set(convert_all(items)),
+        Reply::Push(items) if resp3 => Reply::Push(convert_all(items)),
         Reply::Map(pairs) => {
-            Reply::Array(all(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect()))
+            Reply::Array(convert_all(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect()))
         }
-        Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => Reply::Array(all(items)),
+        Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => Reply::Array(convert_all(items)),
         Reply::Verbatim(text) | Reply::Double(text) if !resp3 => Reply::Bulk(text),
         Reply::NilArray => Reply::Nil,
         Reply::Simple(_)
@@ -55,9 +55,9 @@ pub fn format(reply: &Reply, format: ReplyFormat, bare: bool) -> Bytes {
 }
 
 /// A raw reply with the delimiters of `-d` and `-D`.
-pub(super) fn delimited(reply: &Reply, between: &str, end: &str) -> Bytes {
+pub(super) fn delimited(reply: &Reply, delimiter: &str, end: &str) -> Bytes {
     let mut out = Vec::new();
-    raw(reply, between, &mut out);
+    raw(reply, delimiter, &mut out);
     out.extend(end.bytes());
     out.into()
 }
@@ -99,12 +99,12 @@ fn labelled(label: &str, text: &[u8], out: &mut Vec<u8>) {
 /// Items with their numbers, aligned to the right; nested ones are indented under them.
 fn numbered(items: &[Reply], mark: char, prefix: &str, out: &mut Vec<u8>) {
     let width = items.len().to_string().len();
-    let deeper = nested_prefix(prefix, width);
+    let inner_prefix = nested_prefix(prefix, width);
     for (i, item) in items.iter().enumerate() {
         // The first item continues the line of its parent's number.
         let prefix = if i == 0 { "" } else { prefix };
         out.extend(format!("{prefix}{:width$}{mark} ", i + 1).bytes());
-        format_standard(item, &deeper, out);
+        format_standard(item, &inner_prefix, out);
     }
 }
 
@@ -114,19 +114,19 @@ fn nested_prefix(prefix: &str, width: usize) -> String {
 
 fn map(pairs: &[(Reply, Reply)], prefix: &str, out: &mut Vec<u8>) {
     let width = pairs.len().to_string().len();
-    let deeper = nested_prefix(prefix, width);
+    let inner_prefix = nested_prefix(prefix, width);
     for (i, (key, value)) in pairs.iter().enumerate() {
         let prefix = if i == 0 { "" } else { prefix };
         out.extend(format!("{prefix}{:width$}# ", i + 1).bytes());
-        format_standard(key, &deeper, out);
+        format_standard(key, &inner_prefix, out);
         // Replace the key's newline with the arrow. A value with several lines starts on a new line.
         out.pop();
         out.extend(b" => ");
         if has_items(value) {
             out.push(b'\n');
-            out.extend(deeper.bytes());
+            out.extend(inner_prefix.bytes());
         }
-        format_standard(value, &deeper, out);
+        format_standard(value, &inner_prefix, out);
     }
 }
 
@@ -138,10 +138,10 @@ fn has_items(reply: &Reply) -> bool {
     }
 }
 
-fn raw(reply: &Reply, between: &str, out: &mut Vec<u8>) {
+fn raw(reply: &Reply, delimiter: &str, out: &mut Vec<u8>) {
     match reply {
-        Reply::ByProtocol(forms) => raw(&forms[1], between, out),
-        Reply::WithProtocol(_, reply) => raw(reply, between, out),
+        Reply::ByProtocol(forms) => raw(&forms[1], delimiter, out),
+        Reply::WithProtocol(_, reply) => raw(reply, delimiter, out),
         Reply::Nil | Reply::NilArray => {}
         Reply::Error(text) => labelled("", text, out),
         Reply::Simple(text) | Reply::Bulk(text) | Reply::Verbatim(text) | Reply::Double(text) => {
@@ -149,12 +149,12 @@ fn raw(reply: &Reply, between: &str, out: &mut Vec<u8>) {
         }
         Reply::Int(number) => out.extend(number.to_string().bytes()),
         Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => {
-            separated(items, between, out, |item, out| raw(item, between, out));
+            separated(items, delimiter, out, |item, out| raw(item, delimiter, out));
         }
-        Reply::Map(pairs) => separated(pairs, between, out, |(key, value), out| {
-            raw(key, between, out);
+        Reply::Map(pairs) => separated(pairs, delimiter, out, |(key, value), out| {
+            raw(key, delimiter, out);
             out.push(b' ');
-            raw(value, between, out);
+            raw(value, delimiter, out);
         }),
     }
 }
@@ -229,10 +229,10 @@ fn json_text(text: &[u8], out: &mut Vec<u8>) {
     out.push(b'"');
 }
 
-fn separated<T>(items: &[T], mark: &str, out: &mut Vec<u8>, write: impl Fn(&T, &mut Vec<u8>)) {
+fn separated<T>(items: &[T], separator: &str, out: &mut Vec<u8>, write: impl Fn(&T, &mut Vec<u8>)) {
     for (i, item) in items.iter().enumerate() {
         if i > 0 {
-            out.extend(mark.bytes());
+            out.extend(separator.bytes());
         }
         write(item, out);
     }

@@ -44,7 +44,7 @@ pub fn help(words: &[Vec<u8>]) -> String {
     let words: Vec<String> =
         words.iter().map(|word| String::from_utf8_lossy(word).to_uppercase()).collect();
     let group = first.strip_prefix(b"@").map(|_| words[0][1..].to_lowercase());
-    let wanted = |command: &HelpRow| match &group {
+    let is_wanted = |command: &HelpRow| match &group {
         Some(group) => command.group == group,
         None => {
             let mut name = command.name.split(' ');
@@ -52,7 +52,7 @@ pub fn help(words: &[Vec<u8>]) -> String {
         }
     };
     let mut text = "\r\n".to_owned();
-    for command in commands().filter(wanted) {
+    for command in commands().filter(is_wanted) {
         text += &format!(
             "  \x1b[1m{}\x1b[0m \x1b[90m{}\x1b[0m\r\n  \x1b[33msummary:\x1b[0m {}\r\n  \
              \x1b[33msince:\x1b[0m {}\r\n",

@@ -4,7 +4,7 @@
 //! test) starts the program, carries out each request, and resumes it with the answer until it exits:
 //!
 //! ```text
-//!   start(now) ──► Step { printed, then: Ask(request) } ──► the world ──► resume(now, answer) ──► ...
+//!   start(now) ──► CliStep { output, outcome: Request(..) } ──► the world ──► resume(now, answer) ──► ...
 //! ```
 //! A program has no clock of its own. It only receives `now` when it is started or resumed.
 
@@ -64,7 +64,7 @@ pub enum Request {
         /// The prompt, such as `127.0.0.1:7001> `.
         prompt: String,
     },
-    /// Read up to `most` bytes of standard input in one call, like read(2): [`CliAnswer::Line`].
+    /// Read up to `max_bytes` bytes of standard input in one call, like read(2): [`CliAnswer::Line`].
     ReadBytes {
         /// The size of the buffer.
         max_bytes: usize,

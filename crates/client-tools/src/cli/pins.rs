@@ -27,10 +27,10 @@ pub struct CreatePins {
 impl CreatePins {
     /// The pins of a spec.
     pub fn of(spec: &Spec) -> CreatePins {
-        let all = || spec.containers.iter().map(Variables::of);
+        let all_variables = || spec.containers.iter().map(Variables::of);
         CreatePins {
-            pairs: all().find_map(|it| it.create_pairs?.decode()).map(Arc::from),
-            clock_offset_us: all().find_map(|it| it.create_offset_us).unwrap_or(0),
+            pairs: all_variables().find_map(|it| it.create_pairs?.decode()).map(Arc::from),
+            clock_offset_us: all_variables().find_map(|it| it.create_offset_us).unwrap_or(0),
             ..CreatePins::default()
         }
     }
@@ -113,10 +113,11 @@ pub fn move_start(spec: &mut Spec, start: Time) {
     spec.start = start;
 }
 
+/// Changes the variables of the first server's container, where the pins are stored.
 fn set(spec: &mut Spec, change: impl FnOnce(&mut Variables<'_>)) {
     let Some((first, _)) = spec.servers().next() else { return };
     Variables::update(&mut spec.containers[usize::from(first.0)].variables, change);
 }
 
-/// In `Pins::orders`, a placeholder for all nodes that are not named.
+/// In a pinned order of nodes, a placeholder for all nodes that are not named.
 pub const OTHER_NODES: &str = "*";

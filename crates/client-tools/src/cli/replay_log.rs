@@ -2,7 +2,7 @@
 //!
 //! A procedure is ordinary sequential code: connect, send, print, send again. When a request has no recorded answer
 //! yet, the procedure returns [`Stop::Request`]. Once the answer is recorded, the procedure runs again from its start.
-//! Earlier requests are then answered from the log (the tape), and earlier output is suppressed. Its whole state is
+//! Earlier requests are then answered from the log, and earlier output is suppressed. Its whole state is
 //! therefore the list of answers so far.
 //!
 //! Invariant: given the same answers, a procedure makes the same requests and prints the same output.
@@ -50,7 +50,7 @@ pub struct ReplayLog {
     pub(crate) pins: CreatePins,
 }
 
-/// One entry of a tape.
+/// One entry of a replay log.
 #[derive(Clone, Debug)]
 enum ReplayEntry {
     /// The answer to a request, and the time at which it arrived.
@@ -59,7 +59,7 @@ enum ReplayEntry {
     Part { depth: usize, at: Time, print_count: usize, result: Arc<dyn Any + Send + Sync> },
 }
 
-/// The position in the tape at which a part of a procedure began.
+/// The position in the replay log at which a part of a procedure began.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ReplayMark {
     cursor: usize,
@@ -67,11 +67,11 @@ pub struct ReplayMark {
 }
 
 impl ReplayLog {
-    /// An empty tape of a program that starts now.
+    /// An empty log of a program that starts now.
     pub fn new(now: Time) -> ReplayLog {
         ReplayLog { now, started: now, ..ReplayLog::default() }
     }
-    /// An empty tape of the same program, which starts now.
+    /// An empty log of the same program, which starts now.
     pub(crate) fn restarted(&self, now: Time) -> ReplayLog {
         ReplayLog { profile: self.profile, pins: self.pins.clone(), ..ReplayLog::new(now) }
     }
@@ -163,13 +163,13 @@ impl ReplayLog {
         ReplayMark { cursor: self.cursor, print_count: self.print_count }
     }
     /// Ends a part, replacing its recorded answers with its result.
-    pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, began: ReplayMark, result: T) {
+    pub fn finish<T: Clone + Send + Sync + 'static>(&mut self, mark: ReplayMark, result: T) {
         self.depth -= 1;
-        let print_count = self.print_count - began.print_count;
+        let print_count = self.print_count - mark.print_count;
         let result = Arc::new(result);
         let part = ReplayEntry::Part { depth: self.depth, at: self.now, print_count, result };
-        self.entries.splice(began.cursor..self.cursor, [part]);
-        self.cursor = began.cursor + 1;
+        self.entries.splice(mark.cursor..self.cursor, [part]);
+        self.cursor = mark.cursor + 1;
     }
     /// Sends a command; `None` if the connection closed instead of a reply.
     pub fn call(&mut self, link: LinkId, argv: impl Into<Argv>) -> Flow<Option<Reply>> {

@@ -14,7 +14,7 @@ use slotlab_common::primitives::{Argv, Millis, Reply, Time};
 use std::sync::Arc;
 
 impl PendingCommand {
-    /// A command typed at `since`, to be sent `repeat` times.
+    /// A command typed at `typed_at`, to be sent `repeat` times.
     pub fn new(words: Vec<Vec<u8>>, repeat: i64, typed_at: Time) -> PendingCommand {
         PendingCommand { words, repeat, remaining: repeat, typed_at, redirected: None }
     }
@@ -46,45 +46,45 @@ impl PendingCommand {
 /// Sends the command once, then prints the reply or follows its redirection.
 pub fn send_command(
     state: &mut SessionState,
-    tape: &mut ReplayLog,
+    log: &mut ReplayLog,
     mut command: PendingCommand,
 ) -> Flow<CliPhase> {
     if let Some(text) = local_help(&command.words) {
-        tape.print_stdout(text);
+        log.print_stdout(text);
         return command.done(true);
     }
     if command.remaining == 0 {
         return command.done(true);
     }
-    if !prepare_connection(state, tape, &command)? {
+    if !prepare_connection(state, log, &command)? {
         return command.done(false);
     }
     if command.word(0) == b"shutdown" {
         state.shutdown_sent = true;
     }
     let argv = Argv::new(command.words.iter().cloned());
-    let Some(reply) = tape.call(LINK, argv)? else { return on_closed(state, tape, &command) };
+    let Some(reply) = log.call(LINK, argv)? else { return on_closed(state, log, &command) };
     let reply = receive(state, &command, reply);
     command.redirected =
         if state.setup.options.follows_redirects { redirection(&reply) } else { None };
     if let (Some(_), Reply::Error(text)) = (command.redirected, &reply) {
-        follow(state, tape, text);
+        follow(state, log, text);
         command.remaining = command.repeat;
         return Ok(CliPhase::Send(command));
     }
     if command.subscribes() && !state.setup.format_is_raw() {
-        tape.print_stdout("Reading messages... (press Ctrl-C to quit)\n");
+        log.print_stdout("Reading messages... (press Ctrl-C to quit)\n");
     }
-    print(state, tape, &command, &reply)?;
+    print(state, log, &command, &reply)?;
     let listens = command.subscribes() || command.word(0) == b"monitor";
     if listens && reply.as_error().is_none() {
         return Ok(CliPhase::Listen(command));
     }
-    track_connection_state(state, tape, &command, &reply)?;
+    track_connection_state(state, log, &command, &reply)?;
     command.remaining -= i64::from(command.remaining > 0);
     let pause = state.setup.options.interval;
     if pause != Millis(0) {
-        tape.request(Request::Sleep(pause))?;
+        log.request(Request::Sleep(pause))?;
     }
     Ok(CliPhase::Send(command))
 }
@@ -92,16 +92,16 @@ pub fn send_command(
 /// Connects if necessary, and sends `ASKING` after an `ASK` redirection. Returns whether the command can be sent.
 fn prepare_connection(
     state: &mut SessionState,
-    tape: &mut ReplayLog,
+    log: &mut ReplayLog,
     command: &PendingCommand,
 ) -> Flow<bool> {
     let setup = Arc::clone(&state.setup);
     let connects = command.redirected.is_some() || !state.connection.is_open;
-    if connects && !state.connection.open(tape, &setup.options, OnFailure::Print)? {
+    if connects && !state.connection.open(log, &setup.options, OnFailure::Print)? {
         return Ok(false);
     }
     match command.redirected {
-        Some(Redirected::Ask) => state.connection.send_asking(tape),
+        Some(Redirected::Ask) => state.connection.send_asking(log),
         Some(Redirected::Moved) | None => Ok(true),
     }
 }
@@ -109,14 +109,14 @@ fn prepare_connection(
 /// Handles a connection that the node closed before replying.
 fn on_closed(
     state: &mut SessionState,
-    tape: &mut ReplayLog,
+    log: &mut ReplayLog,
     command: &PendingCommand,
 ) -> Flow<CliPhase> {
     state.connection.mark_closed();
     if state.shutdown_sent {
         return command.done(true);
     }
-    tape.print_stderr("Error: Server closed the connection\n");
+    log.print_stderr("Error: Server closed the connection\n");
     if state.setup.interactive { command.done(false) } else { Err(Stop::Exit(1)) }
 }
 
@@ -141,7 +141,7 @@ fn redirection(reply: &Reply) -> Option<Redirected> {
 }
 
 /// Points the connection at the node named in an error such as `MOVED 3999 127.0.0.1:6381`.
-fn follow(state: &mut SessionState, tape: &mut ReplayLog, error: &[u8]) {
+fn follow(state: &mut SessionState, log: &mut ReplayLog, error: &[u8]) {
     let text = String::from_utf8_lossy(error);
     let mut words = text.splitn(3, ' ').skip(1);
     let slot = atoi(words.next().unwrap_or(""));
@@ -150,13 +150,13 @@ fn follow(state: &mut SessionState, tape: &mut ReplayLog, error: &[u8]) {
     let port = atoi(port);
     state.connection.move_to(host.to_owned(), port);
     if state.setup.interactive {
-        tape.print_stdout(format!("-> Redirected to slot [{slot}] located at {host}:{port}\n"));
+        log.print_stdout(format!("-> Redirected to slot [{slot}] located at {host}:{port}\n"));
     }
 }
 
 fn print(
     state: &SessionState,
-    tape: &mut ReplayLog,
+    log: &mut ReplayLog,
     command: &PendingCommand,
     reply: &Reply,
 ) -> Flow<()> {
@@ -164,11 +164,11 @@ fn print(
     if let (Reply::Error(text), true, false) =
         (reply, setup.options.exits_on_error, setup.interactive)
     {
-        tape.print_stderr([&text[..], b"\n"].concat());
+        log.print_stderr([&text[..], b"\n"].concat());
         return Err(Stop::Exit(1));
     }
     let is_bare = command.has_unquoted_reply();
-    tape.print_stdout(if setup.format_is_raw() && !is_bare {
+    log.print_stdout(if setup.format_is_raw() && !is_bare {
         let (between, end) =
             (&setup.options.modes.element_delimiter, &setup.options.modes.reply_delimiter);
         delimited(reply, between.as_deref().unwrap_or("\n"), end.as_deref().unwrap_or("\n"))
@@ -181,7 +181,7 @@ fn print(
 /// Tracks the connection state that a command changes: the database, the open transaction and the protocol.
 fn track_connection_state(
     state: &mut SessionState,
-    tape: &mut ReplayLog,
+    log: &mut ReplayLog,
     command: &PendingCommand,
     reply: &Reply,
 ) -> Flow<()> {
@@ -192,7 +192,7 @@ fn track_connection_state(
             connection.db = i64::from(atoi(&String::from_utf8_lossy(&command.words[1])));
             connection.wanted_db = connection.db;
         }
-        (b"auth", 2 | 3) => _ = connection.select(tape)?,
+        (b"auth", 2 | 3) => _ = connection.select(log)?,
         (b"multi", 1) if !failed => {
             connection.in_multi = true;
             connection.db_before_multi = connection.db;
@@ -223,22 +223,22 @@ fn track_connection_state(
 /// Prints the next pushed message. On Ctrl-C, reconnects and returns to the prompt.
 pub fn listen(
     state: &mut SessionState,
-    tape: &mut ReplayLog,
+    log: &mut ReplayLog,
     command: PendingCommand,
 ) -> Flow<CliPhase> {
-    match tape.request(Request::Listen { link: LINK })? {
+    match log.request(Request::Listen { link: LINK })? {
         CliAnswer::Reply(message) => {
             let message = as_received(message, state.connection.protocol);
-            print(state, tape, &command, &message)?;
+            print(state, log, &command, &message)?;
             Ok(CliPhase::Listen(command))
         }
         CliAnswer::Interrupted => {
             let setup = Arc::clone(&state.setup);
-            let ok = state.connection.open(tape, &setup.options, OnFailure::Print)?;
+            let ok = state.connection.open(log, &setup.options, OnFailure::Print)?;
             command.done(ok)
         }
         _ => {
-            tape.print_stderr("Error: Server closed the connection\n");
+            log.print_stderr("Error: Server closed the connection\n");
             Err(Stop::Exit(1))
         }
     }

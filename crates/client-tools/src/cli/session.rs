@@ -32,15 +32,15 @@ impl Setup {
 }
 
 impl CliSession {
-    /// A session that only prints the message in `ended` and exits, as for an invalid command line.
-    pub fn refused(ended: EarlyExit) -> CliSession {
-        CliSession { state: Err(ended), replay_log: ReplayLog::default() }
+    /// A session that only prints the message in `early_exit` and exits, as for an invalid command line.
+    pub fn refused(early_exit: EarlyExit) -> CliSession {
+        CliSession { state: Err(early_exit), replay_log: ReplayLog::default() }
     }
     /// A session with options that are already parsed.
     pub fn with_options(options: Options, env: CliEnv) -> CliSession {
-        let by_terminal = if env.stdout_tty { ReplyFormat::Standard } else { ReplyFormat::Raw };
+        let default_format = if env.stdout_tty { ReplyFormat::Standard } else { ReplyFormat::Raw };
         let setup = Setup {
-            format: options.format.unwrap_or(by_terminal),
+            format: options.format.unwrap_or(default_format),
             interactive: options.command.is_empty() && !options.modes.is_scan_or_pipe(),
             stdin_tty: env.stdin_tty,
             options,
@@ -65,17 +65,17 @@ impl CliSession {
     }
     /// The user's command that it is carrying out, and whether it follows a redirection.
     pub fn command(&self) -> Option<(Argv, bool)> {
-        let CliPhase::Send(issue) = &self.state.as_ref().ok()?.phase else { return None };
-        Some((Argv::new(issue.words.iter().cloned()), issue.redirected.is_some()))
+        let CliPhase::Send(pending) = &self.state.as_ref().ok()?.phase else { return None };
+        Some((Argv::new(pending.words.iter().cloned()), pending.redirected.is_some()))
     }
     /// Runs until the first request.
     pub fn start(&mut self, now: Time) -> CliStep {
         self.replay_log = self.replay_log.restarted(now);
         match &self.state {
             Ok(_) => self.advance(),
-            Err(ended) => {
-                self.replay_log.message(ended.stream, &ended.text);
-                self.replay_log.step(Stop::Exit(ended.code))
+            Err(early_exit) => {
+                self.replay_log.message(early_exit.stream, &early_exit.text);
+                self.replay_log.step(Stop::Exit(early_exit.code))
             }
         }
     }
@@ -109,44 +109,44 @@ impl CliSession {
 }
 
 impl SessionState {
-    fn run(&mut self, tape: &mut ReplayLog) -> Flow<CliPhase> {
+    fn run(&mut self, log: &mut ReplayLog) -> Flow<CliPhase> {
         match self.phase.clone() {
-            CliPhase::Begin => self.begin(tape),
-            CliPhase::Prompt => self.read_line(tape),
-            CliPhase::Send(command) => send_command(self, tape, command),
-            CliPhase::Listen(command) => listen(self, tape, command),
-            CliPhase::Done { ok, typed_at } => self.finish_command(tape, ok, typed_at),
+            CliPhase::Begin => self.begin(log),
+            CliPhase::Prompt => self.read_line(log),
+            CliPhase::Send(command) => send_command(self, log, command),
+            CliPhase::Listen(command) => listen(self, log, command),
+            CliPhase::Done { ok, typed_at } => self.finish_command(log, ok, typed_at),
         }
     }
 
-    fn begin(&mut self, tape: &mut ReplayLog) -> Flow<CliPhase> {
+    fn begin(&mut self, log: &mut ReplayLog) -> Flow<CliPhase> {
         let setup = Arc::clone(&self.setup);
         if setup.options.auth.is_some() && setup.options.warns_about_auth && self.bulk.is_none() {
-            tape.print_stderr(crate::cli::args::PASSWORD_WARNING);
+            log.print_stderr(crate::cli::args::PASSWORD_WARNING);
         }
         if setup.options.modes.is_scan_or_pipe() {
-            return bulk::advance(self, tape);
+            return bulk::advance(self, log);
         }
         let on_failure = if setup.interactive { OnFailure::Print } else { OnFailure::Quiet };
-        self.connection.open(tape, &setup.options, on_failure)?;
+        self.connection.open(log, &setup.options, on_failure)?;
         if setup.interactive {
             return Ok(CliPhase::Prompt);
         }
         let words = setup.options.command.iter().map(|word| self.argument(word));
         let Some(mut words) = words.collect::<Option<Vec<_>>>() else {
-            tape.print_stdout("Invalid quoted string\n");
+            log.print_stdout("Invalid quoted string\n");
             return Err(Stop::Exit(1));
         };
         if setup.options.modes.stdin_last {
-            words.push(bulk::read_stdin(tape)?);
+            words.push(bulk::read_stdin(log)?);
         } else if let Some(tag) = &setup.options.modes.stdin_tag {
             let Some(word) = words.iter_mut().find(|word| *word == tag.as_bytes()) else {
-                tape.print_stderr("Using -X option but stdin tag not match.\n");
+                log.print_stderr("Using -X option but stdin tag not match.\n");
                 return Err(Stop::Exit(1));
             };
-            *word = bulk::read_stdin(tape)?;
+            *word = bulk::read_stdin(log)?;
         }
-        Ok(CliPhase::Send(PendingCommand::new(words, setup.options.repeat, tape.now())))
+        Ok(CliPhase::Send(PendingCommand::new(words, setup.options.repeat, log.now())))
     }
 
     /// Converts a command-line argument to bytes. With `--quoted-input`, a quoted argument is unquoted.
@@ -159,60 +159,60 @@ impl SessionState {
         (words.len() == 1).then(|| words.swap_remove(0))
     }
 
-    fn read_line(&mut self, tape: &mut ReplayLog) -> Flow<CliPhase> {
+    fn read_line(&mut self, log: &mut ReplayLog) -> Flow<CliPhase> {
         let prompt = if self.setup.stdin_tty { self.connection.prompt() } else { String::new() };
-        let CliAnswer::Line(Some(line)) = tape.request(Request::ReadLine { prompt })? else {
+        let CliAnswer::Line(Some(line)) = log.request(Request::ReadLine { prompt })? else {
             return Err(Stop::Exit(0));
         };
         match split(&line) {
             None => {
-                tape.print_stdout("Invalid argument(s)\n");
+                log.print_stdout("Invalid argument(s)\n");
                 Ok(CliPhase::Prompt)
             }
             Some(words) if words.is_empty() => Ok(CliPhase::Prompt),
-            Some(words) => self.run_line(tape, words),
+            Some(words) => self.run_line(log, words),
         }
     }
 
     /// Runs one input line, which is either a built-in of `redis-cli` or a command for the node.
-    fn run_line(&mut self, tape: &mut ReplayLog, mut words: Vec<Vec<u8>>) -> Flow<CliPhase> {
+    fn run_line(&mut self, log: &mut ReplayLog, mut words: Vec<Vec<u8>>) -> Flow<CliPhase> {
         let repeat = match repeat_prefix(&words) {
             Repeat::None => 1,
             Repeat::Times(times) => times,
             Repeat::Invalid => {
-                tape.print_stdout("Invalid redis-cli repeat command option value.\n");
+                log.print_stdout("Invalid redis-cli repeat command option value.\n");
                 return Ok(CliPhase::Prompt);
             }
         };
         let name = words[0].to_ascii_lowercase();
         match (&name[..], words.len()) {
             (b"quit" | b"exit", _) => return Err(Stop::Exit(0)),
-            (b"restart", _) => tape.print_stdout("Use 'restart' only in Lua debugging mode.\n"),
-            (b"clear", 1) => tape.print_stdout("\x1b[H\x1b[2J"),
+            (b"restart", _) => log.print_stdout("Use 'restart' only in Lua debugging mode.\n"),
+            (b"clear", 1) => log.print_stdout("\x1b[H\x1b[2J"),
             (b"connect", 3) => {
                 let text = |word: &[u8]| String::from_utf8_lossy(word).into_owned();
                 self.connection.move_to(text(&words[1]), atoi(&text(&words[2])));
                 let setup = Arc::clone(&self.setup);
-                self.connection.open(tape, &setup.options, OnFailure::Print)?;
+                self.connection.open(log, &setup.options, OnFailure::Print)?;
             }
-            ([b':', ..], _) => check_preference(tape, &words),
+            ([b':', ..], _) => check_preference(log, &words),
             _ => {
                 if !matches!(repeat_prefix(&words), Repeat::None) {
                     words.remove(0);
                 }
-                return Ok(CliPhase::Send(PendingCommand::new(words, repeat, tape.now())));
+                return Ok(CliPhase::Send(PendingCommand::new(words, repeat, log.now())));
             }
         }
         Ok(CliPhase::Prompt)
     }
 
-    fn finish_command(&mut self, tape: &mut ReplayLog, ok: bool, since: Time) -> Flow<CliPhase> {
+    fn finish_command(&mut self, log: &mut ReplayLog, ok: bool, since: Time) -> Flow<CliPhase> {
         if !self.setup.interactive {
             return Err(Stop::Exit(i32::from(!ok)));
         }
-        let took = tape.now().since(since).0;
-        if took >= SLOW_MS && self.setup.format == ReplyFormat::Standard {
-            tape.print_stdout(format!("({:.2}s)\n", took as f64 / 1000.0));
+        let elapsed_ms = log.now().since(since).0;
+        if elapsed_ms >= SLOW_MS && self.setup.format == ReplyFormat::Standard {
+            log.print_stdout(format!("({:.2}s)\n", elapsed_ms as f64 / 1000.0));
         }
         Ok(CliPhase::Prompt)
     }
@@ -241,19 +241,19 @@ fn repeat_prefix(words: &[Vec<u8>]) -> Repeat {
 }
 
 /// Validates a preference command such as `:set hints`. The preference itself has no effect here.
-fn check_preference(tape: &mut ReplayLog, words: &[Vec<u8>]) {
+fn check_preference(log: &mut ReplayLog, words: &[Vec<u8>]) {
     let text = |word: &[u8]| String::from_utf8_lossy(word).into_owned();
     let is_set = words[0].eq_ignore_ascii_case(b":set") && words.len() >= 2;
     match words.get(1).filter(|_| is_set).map(|word| word.to_ascii_lowercase()) {
         None => {
-            tape.print_stdout(format!(
+            log.print_stdout(format!(
                 "unknown redis-cli internal command '{}'\n",
                 text(&words[0])
             ));
         }
         Some(name) if name == b"hints" || name == b"nohints" => {}
         Some(_) => {
-            tape.print_stdout(format!("unknown redis-cli preference '{}'\n", text(&words[1])))
+            log.print_stdout(format!("unknown redis-cli preference '{}'\n", text(&words[1])))
         }
     }
 }

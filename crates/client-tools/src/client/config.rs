@@ -110,9 +110,9 @@ impl ClientConfig {
     pub fn value(&self, option: &ClientOption) -> OptionValue {
         self.value_of(option.kind).unwrap_or(option.default)
     }
-    /// The value of the option with this meaning, if the preset has one.
-    pub fn value_of(&self, meaning: OptionKind) -> Option<OptionValue> {
-        Some(self.values[self.index_of(meaning)?])
+    /// The value of the option of this kind, if the preset has one.
+    pub fn value_of(&self, option_kind: OptionKind) -> Option<OptionValue> {
+        Some(self.values[self.index_of(option_kind)?])
     }
     /// The options that differ from their defaults, in the preset's order.
     pub fn changed(&self) -> Vec<(&'static ClientOption, OptionValue)> {
@@ -143,8 +143,8 @@ impl ClientConfig {
     fn options(&self) -> impl Iterator<Item = (&'static ClientOption, OptionValue)> {
         self.preset.options.iter().zip(self.values.iter().copied())
     }
-    fn index_of(&self, meaning: OptionKind) -> Option<usize> {
-        self.preset.options.iter().position(|option| option.kind == meaning)
+    fn index_of(&self, option_kind: OptionKind) -> Option<usize> {
+        self.preset.options.iter().position(|option| option.kind == option_kind)
     }
 }
 

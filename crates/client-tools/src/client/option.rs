@@ -73,7 +73,7 @@ pub struct ClientOption {
     pub name: &'static str,
     /// Other accepted names.
     pub aliases: &'static [&'static str],
-    /// The behaviour that it controls. No preset has two options with the same meaning.
+    /// The behaviour that it controls. No preset has two options of the same kind.
     pub kind: OptionKind,
     /// The library's default.
     pub default: OptionValue,

@@ -206,7 +206,7 @@ pub(super) enum Target {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Delay {
     Fixed(u64),
-    /// No pause for the first `free` attempts.
+    /// No pause for the first `immediate_attempts` attempts.
     AfterImmediate {
         immediate_attempts: u32,
         pause: u64,
@@ -233,8 +233,8 @@ pub(super) enum Delay {
 }
 
 impl Delay {
-    /// `nth` counts from 1. `share` is the upper bound for [`Delay::UntilDeadline`].
-    pub(super) fn sample(self, nth: u32, share: Millis, rng: &mut Rng) -> Millis {
+    /// `nth` counts from 1. `max_pause` is the upper bound for [`Delay::UntilDeadline`].
+    pub(super) fn sample(self, nth: u32, max_pause: Millis, rng: &mut Rng) -> Millis {
         let factor = 1_u64 << nth.min(20);
         Millis(match self {
             Delay::Fixed(pause) => pause,
@@ -246,7 +246,7 @@ impl Delay {
                 (first * factor / 2).min(cap).next_multiple_of(tick) + rng.below(jitter + 1)
             }
             Delay::Jittered { min, base, cap } => (min + rng.below(base * factor)).min(cap),
-            Delay::UntilDeadline => rng.below(share.0 + 1),
+            Delay::UntilDeadline => rng.below(max_pause.0 + 1),
         })
     }
 }

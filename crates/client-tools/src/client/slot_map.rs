@@ -68,6 +68,7 @@ impl SlotMap {
         self.ranges.insert(index, (slot, slot, master.clone()));
     }
 
+    /// The index of the first range that does not end before `slot`.
     fn position(&self, slot: Slot) -> usize {
         self.ranges.partition_point(|(_, last, _)| *last < slot)
     }

@@ -112,16 +112,16 @@ fn yaml_cause(text: &str, diagnostic: &Diagnostic) -> Option<Diagnostic> {
         return Some(at(number, DiagnosticCode::YamlFence));
     }
     // Only indentation and keys count: a value may hold any character.
-    let structure = |line: &str| line.find(": ").map_or(line.len(), |end| end + 2);
-    let hidden = lines().find_map(|(number, line)| {
-        find_invisible_char(&line[..structure(line)], &diagnostic.at.line(number))
+    let key_end = |line: &str| line.find(": ").map_or(line.len(), |end| end + 2);
+    let invisible = lines().find_map(|(number, line)| {
+        find_invisible_char(&line[..key_end(line)], &diagnostic.at.line(number))
     });
-    if hidden.is_some() {
-        return hidden;
+    if invisible.is_some() {
+        return invisible;
     }
-    let mut filled = lines().filter(|(_, line)| !line.trim().is_empty());
-    let (number, first) = filled.next()?;
-    let rest: Vec<&str> = filled.map(|(_, line)| line).collect();
+    let mut non_blank = lines().filter(|(_, line)| !line.trim().is_empty());
+    let (number, first) = non_blank.next()?;
+    let rest: Vec<&str> = non_blank.map(|(_, line)| line).collect();
     let is_section = |line: &&str| ["services:", "networks:", "volumes:"].contains(&line.trim());
     let margin = rest.iter().map(|line| line.len() - line.trim_start_matches(' ').len()).min()?;
     let has_section =

@@ -192,7 +192,7 @@ impl LoadedConfig {
                 match self.apply(&name, args, at) {
                     Ok(()) => {}
                     Err(ConfigError::Unknown) if is_deferred => self.defer(line, at, diagnostics),
-                    Err(complaint) => self.refuse(line, &complaint.to_string(), at, diagnostics),
+                    Err(reason) => self.refuse(line, &reason.to_string(), at, diagnostics),
                 }
             }
         }
@@ -271,7 +271,7 @@ impl LoadedConfig {
             self.fatal_error = Some(cannot_read(file));
             return;
         };
-        let (before, depth) = (self.lines, self.depth);
+        let (outer_lines, depth) = (self.lines, self.depth);
         for IncludedFile { text, at: place } in found {
             self.included += 1;
             if MAX_INCLUDED < self.included {
@@ -291,24 +291,24 @@ impl LoadedConfig {
                 None => self.read_generated(&text, at, find, diagnostics),
             }
         }
-        (self.lines, self.depth) = (before, depth);
+        (self.lines, self.depth) = (outer_lines, depth);
     }
 
     fn refuse(
         &mut self,
         line: &str,
-        complaint: &str,
+        reason: &str,
         at: &FilePlace,
         diagnostics: &mut Diagnostics,
     ) {
-        let text = super::env::shorten(complaint);
+        let text = super::env::shorten(reason);
         diagnostics.add(
             at,
             DiagnosticCode::ConfigFatal,
             [("text", text), ("line", super::env::shorten(line))],
         );
         self.fatal_error = Some(format!(
-            "{}Reading the configuration file, at line {}\n>>> '{line}'\n{complaint}\n",
+            "{}Reading the configuration file, at line {}\n>>> '{line}'\n{reason}\n",
             self.fatal_heading(),
             self.lines
         ));
@@ -342,27 +342,27 @@ impl LoadedConfig {
         if self.fatal_error.is_some() {
             return;
         }
-        let Err(complaint) = self.config.check() else { return };
+        let Err(reason) = self.config.check() else { return };
         let place = |name: &str| self.place(name).unwrap_or(at).clone();
-        self.fatal_error = Some(match complaint {
+        self.fatal_error = Some(match reason {
             ConfigError::ReplicaOfInCluster => {
                 let written = self.place("replicaof").or(self.place("slaveof")).unwrap_or(at);
                 diagnostics.add(&written.clone(), DiagnosticCode::ReplicaofInCluster, []);
-                format!("{}{complaint}\n", self.fatal_heading())
+                format!("{}{reason}\n", self.fatal_heading())
             }
             ConfigError::PortTooHigh => {
                 let port = self.config.port.to_string();
                 diagnostics.add(&place("port"), DiagnosticCode::PortTooHigh, [("port", port)]);
-                format!("{complaint}\n")
+                format!("{reason}\n")
             }
-            complaint => {
-                let text = complaint.to_string();
+            reason => {
+                let text = reason.to_string();
                 diagnostics.add(
                     at,
                     DiagnosticCode::ConfigFatal,
                     [("text", text), ("line", String::new())],
                 );
-                format!("{complaint}\n")
+                format!("{reason}\n")
             }
         });
     }
@@ -391,22 +391,22 @@ impl KnownError {
 /// value even if it looks like a flag; `--save` alone is an empty value.
 fn flag_lines(flags: &[String]) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let mut complete = true;
+    let mut has_value = true;
     for (at, flag) in flags.iter().enumerate() {
-        let name = flag.strip_prefix("--").filter(|_| complete);
+        let name = flag.strip_prefix("--").filter(|_| has_value);
         if let (None, Some(line)) = (name, lines.last_mut()) {
             *line += &format!(" {}", quoted(flag));
-            complete = true;
+            has_value = true;
             continue;
         }
         lines.push(name.map_or_else(|| quoted(flag), str::to_owned));
-        complete = name.is_none() || split_args(flag).is_none_or(|words| words.len() != 1);
+        has_value = name.is_none() || split_args(flag).is_none_or(|words| words.len() != 1);
         let next_is_flag = flags.get(at + 1).is_none_or(|next| next.starts_with("--"));
         if let Some(line) =
             lines.last_mut().filter(|_| flag.eq_ignore_ascii_case("--save") && next_is_flag)
         {
             line.push_str(" \"\"");
-            complete = true;
+            has_value = true;
         }
     }
     lines

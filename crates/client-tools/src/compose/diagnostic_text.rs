@@ -28,7 +28,7 @@ impl Diagnostic {
         let id = format!("diagnostic-{}", self.code.name());
         let part = |part: &str| {
             let id = format!("{id}.{part}");
-            Some(text(lang, &id, &args)).filter(|said| *said != id)
+            Some(text(lang, &id, &args)).filter(|localized| *localized != id)
         };
         let details = [part("meaning"), part("fix")].into_iter().flatten().collect();
         DiagnosticText { description: text(lang, &id, &args), details }

@@ -96,9 +96,9 @@ impl Diagnostics {
     pub(super) fn places(&self, code: DiagnosticCode) -> Vec<FilePlace> {
         self.0.iter().filter(|it| it.code == code).map(|it| it.at.clone()).collect()
     }
-    /// Replaces each diagnostic with the result of `precise`, or drops it on `None`.
-    pub(super) fn refine(&mut self, mut precise: impl FnMut(Diagnostic) -> Option<Diagnostic>) {
-        for diagnostic in std::mem::take(&mut self.0).into_iter().filter_map(&mut precise) {
+    /// Replaces each diagnostic with the result of `replace`, or drops it on `None`.
+    pub(super) fn refine(&mut self, mut replace: impl FnMut(Diagnostic) -> Option<Diagnostic>) {
+        for diagnostic in std::mem::take(&mut self.0).into_iter().filter_map(&mut replace) {
             if !self.0.contains(&diagnostic) {
                 self.0.push(diagnostic);
             }

@@ -47,7 +47,7 @@ pub(super) fn build(
     // Discard diagnostics for an application's image: it does not affect the cluster, and its sources are often
     // missing.
     let mut discarded = Diagnostics::default();
-    let matters =
+    let mentions_redis =
         ["redis", "valkey", "keydb"].iter().any(|name| text.to_lowercase().contains(name));
     let value = |(name, value): &(String, Option<String>)| {
         Some((name.clone(), value.as_deref().or(caller.get(name))?.to_owned()))
@@ -57,7 +57,7 @@ pub(super) fn build(
         context: format!("./{}", normalize_path(&build.context.value).unwrap_or_default()),
         files,
         images,
-        diagnostics: if matters { diagnostics } else { &mut discarded },
+        diagnostics: if mentions_redis { diagnostics } else { &mut discarded },
         stages: Vec::new(),
         globals: Env::default(),
         env: Env::default(),
@@ -73,11 +73,11 @@ pub(super) fn build(
         }
     }
     let wanted = build.target.as_deref();
-    let chosen = wanted.and_then(|name| builder.stages.iter().position(|(stage, _)| stage == name));
-    let last = chosen.or(builder.stages.len().checked_sub(1));
+    let target_stage = wanted.and_then(|name| builder.stages.iter().position(|(stage, _)| stage == name));
+    let last = target_stage.or(builder.stages.len().checked_sub(1));
     let image = last.map(|at| builder.stages.swap_remove(at).1).unwrap_or_default();
     ImageContents {
-        has_unknown_changes: image.has_unknown_changes && (matters || image.has_redis),
+        has_unknown_changes: image.has_unknown_changes && (mentions_redis || image.has_redis),
         ..image
     }
 }
@@ -116,7 +116,7 @@ fn source<'a>(
 /// Splits a Dockerfile into instructions: line number from 0, keyword and arguments. A here-document is appended to the
 /// arguments.
 fn instructions(text: &str) -> Vec<(u32, String, String)> {
-    let mut found = Vec::new();
+    let mut parsed = Vec::new();
     let mut lines = (0..).zip(text.lines());
     while let Some((number, line)) = lines.next() {
         let mut whole = line.trim().to_owned();
@@ -129,22 +129,22 @@ fn instructions(text: &str) -> Vec<(u32, String, String)> {
             whole =
                 if next.starts_with('#') { format!("{start}\\") } else { format!("{start}{next}") };
         }
-        let end = whole.split_once("<<").map(|(_, end)| {
-            let end: String =
-                end.trim_start_matches('-').chars().take_while(|c| !c.is_whitespace()).collect();
-            end.trim_matches(['"', '\'']).to_owned()
+        let delimiter = whole.split_once("<<").map(|(_, delimiter)| {
+            let delimiter: String =
+                delimiter.trim_start_matches('-').chars().take_while(|c| !c.is_whitespace()).collect();
+            delimiter.trim_matches(['"', '\'']).to_owned()
         });
-        if let Some(end) = end.filter(|end| !end.is_empty()) {
-            for (_, line) in lines.by_ref().take_while(|(_, line)| line.trim() != end) {
+        if let Some(delimiter) = delimiter.filter(|delimiter| !delimiter.is_empty()) {
+            for (_, line) in lines.by_ref().take_while(|(_, line)| line.trim() != delimiter) {
                 whole += "\n";
                 whole += line;
             }
-            whole += &format!("\n{end}\n");
+            whole += &format!("\n{delimiter}\n");
         }
         let (name, rest) = whole.split_once(char::is_whitespace).unwrap_or((&whole, ""));
-        found.push((number, name.to_uppercase(), rest.trim_start().to_owned()));
+        parsed.push((number, name.to_uppercase(), rest.trim_start().to_owned()));
     }
-    found
+    parsed
 }
 
 struct Builder<'a> {
@@ -253,7 +253,7 @@ impl Builder<'_> {
         words.retain(|word| !word.starts_with("--"));
         let Some(to) = words.pop() else { return };
         let Some((_, stage)) = self.stages.last() else { return };
-        let (ends_like_folder, many) = (to.ends_with('/') || to == ".", 1 < words.len());
+        let (ends_like_folder, has_many_sources) = (to.ends_with('/') || to == ".", 1 < words.len());
         let to = absolute_path(&stage.folder, &to);
         let below = format!("{to}/");
         let folder = ends_like_folder
@@ -271,17 +271,17 @@ impl Builder<'_> {
                 copied.push((to.clone(), text.to_owned()));
                 continue;
             }
-            let all = self.sources(source, from.as_deref());
-            if all.is_empty() && from.is_none() && !source.contains("://") {
+            let matches = self.sources(source, from.as_deref());
+            if matches.is_empty() && from.is_none() && !source.contains("://") {
                 let path = format!("{}/{source}", self.context);
                 let args =
                     [("key", "COPY".into()), ("file", normalize_path(&path).unwrap_or(path))];
                 self.diagnostics.add(at, DiagnosticCode::SourceMissing, args);
             }
-            for (rest, text) in all {
+            for (rest, text) in matches {
                 let name = source.rsplit('/').next().unwrap_or(source);
                 let path = match rest.as_str() {
-                    "" if folder || many => format!("{to}/{name}"),
+                    "" if folder || has_many_sources => format!("{to}/{name}"),
                     "" => to.clone(),
                     rest => format!("{to}/{rest}"),
                 };
@@ -327,23 +327,23 @@ impl Builder<'_> {
         }
         let (folder, last) = path.rsplit_once('/').unwrap_or(("", &path));
         if let Some((before, after)) = last.split_once('*') {
-            let inside = if folder.is_empty() { String::new() } else { format!("{folder}/") };
+            let prefix = if folder.is_empty() { String::new() } else { format!("{folder}/") };
             let fits = |name: &&str| {
                 !name.contains('/') && name.starts_with(before) && name.ends_with(after)
             };
             let all = self
                 .files
                 .iter()
-                .filter_map(|(path, text)| Some((path.strip_prefix(&*inside)?, text)));
+                .filter_map(|(path, text)| Some((path.strip_prefix(&*prefix)?, text)));
             return all
                 .filter(|(name, _)| fits(name))
                 .map(|(name, text)| (name.to_owned(), text.to_owned()))
                 .collect();
         }
-        let inside = if path.is_empty() { String::new() } else { format!("{path}/") };
+        let prefix = if path.is_empty() { String::new() } else { format!("{path}/") };
         let all = self.files.iter();
         all.filter_map(|(path, text)| {
-            Some((path.strip_prefix(&*inside)?.to_owned(), text.to_owned()))
+            Some((path.strip_prefix(&*prefix)?.to_owned(), text.to_owned()))
         })
         .collect()
     }

@@ -94,7 +94,7 @@ impl Env {
         while let Some(dollar) = rest.find('$') {
             out.push_str(&rest[..dollar]);
             let after = &rest[dollar + 1..];
-            let taken = if after.starts_with('$') {
+            let consumed = if after.starts_with('$') {
                 out.push('$');
                 1
             } else if let Some(inside) = after.strip_prefix('{') {
@@ -120,11 +120,12 @@ impl Env {
                 out.push_str(&self.plain(&after[..len], at, diagnostics));
                 len
             };
-            rest = &after[taken..];
+            rest = &after[consumed..];
         }
         out + rest
     }
 
+    /// The value of `$NAME`. It is empty, with a diagnostic, if the variable is unset or exceeds the budget.
     fn plain(&mut self, name: &str, at: &FilePlace, diagnostics: &mut Diagnostics) -> String {
         if name.is_empty() {
             return String::new();
@@ -162,13 +163,13 @@ impl Env {
             Some(tail) => (true, tail),
             None => (false, tail),
         };
-        let set = self.get(name).is_some_and(|value| !empty_is_unset || !value.is_empty());
+        let is_set = self.get(name).is_some_and(|value| !empty_is_unset || !value.is_empty());
         let word = tail.get(1..).unwrap_or("");
         match tail.chars().next() {
             None if !empty_is_unset && !name.is_empty() => self.plain(name, at, diagnostics),
-            Some('-' | '?') if set => self.plain(name, at, diagnostics),
+            Some('-' | '?') if is_set => self.plain(name, at, diagnostics),
             Some('-') if !name.is_empty() => self.expand(word, depth, at, diagnostics),
-            Some('+') if set => self.expand(word, depth, at, diagnostics),
+            Some('+') if is_set => self.expand(word, depth, at, diagnostics),
             Some('+') if !name.is_empty() => String::new(),
             Some('?') if !name.is_empty() => {
                 let args = [("name", name.into()), ("text", shorten(word))];

@@ -83,13 +83,13 @@ fn version(tag: &str) -> Option<&str> {
 /// Whether two servers, each with its image and simulated version, read each other's snapshots as the real ones do.
 #[inline(never)]
 pub fn is_compatibility_simulated(one: (&str, Profile), other: (&str, Profile)) -> bool {
-    let reads = |reader: &str, writer: &str| {
-        let (own, written) = (rdb_version(reader)?, rdb_version(writer)?);
-        Some(written == own || written <= if own == VALKEY_9_RDB { VALKEY_8_RDB } else { own })
+    let can_read = |reader: &str, writer: &str| {
+        let (reader_rdb, writer_rdb) = (rdb_version(reader)?, rdb_version(writer)?);
+        Some(writer_rdb == reader_rdb || writer_rdb <= if reader_rdb == VALKEY_9_RDB { VALKEY_8_RDB } else { reader_rdb })
     };
     [(one, other), (other, one)].into_iter().all(|(reader, writer)| {
-        let real = reads(reader.0, writer.0);
-        real.is_none() || real == reads(reader.1.image(), writer.1.image())
+        let real = can_read(reader.0, writer.0);
+        real.is_none() || real == can_read(reader.1.image(), writer.1.image())
     })
 }
 

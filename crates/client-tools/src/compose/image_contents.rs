@@ -37,17 +37,17 @@ const SETUP_SCRIPT_PATH: &str = "/usr/local/bin/image-setup.sh";
 /// Returns the contents of the image with this name.
 pub(super) fn of(name: &str) -> ImageContents {
     let (path, tag) = split(name);
-    let last = path.rsplit('/').next().unwrap_or(path);
-    let bitnami = path.contains("bitnami");
-    let script = match last {
+    let base_name = path.rsplit('/').next().unwrap_or(path);
+    let is_bitnami = path.contains("bitnami");
+    let script = match base_name {
         "redis-cluster" | "valkey-cluster" if path.contains("grokzen") => {
             include_str!("images/many.sh").to_owned()
         }
-        "redis-cluster" | "valkey-cluster" if bitnami => {
-            bitnami_script(include_str!("images/cluster.sh"), last, tag)
+        "redis-cluster" | "valkey-cluster" if is_bitnami => {
+            bitnami_script(include_str!("images/cluster.sh"), base_name, tag)
         }
-        "redis" | "valkey" if bitnami => {
-            bitnami_script(include_str!("images/single.sh"), last, tag)
+        "redis" | "valkey" if is_bitnami => {
+            bitnami_script(include_str!("images/single.sh"), base_name, tag)
         }
         "redis-stack" | "redis-stack-server" => include_str!("images/stack.sh").to_owned(),
         "redis" | "valkey" | "keydb" => {
@@ -61,7 +61,7 @@ pub(super) fn of(name: &str) -> ImageContents {
             };
         }
         _ => {
-            let has_redis = matches!(last, "redis-sentinel" | "valkey-sentinel");
+            let has_redis = matches!(base_name, "redis-sentinel" | "valkey-sentinel");
             let command = if has_redis { vec!["redis-sentinel".to_owned()] } else { Vec::new() };
             let folder = if has_redis { "/data" } else { "/" };
             return ImageContents {
@@ -73,20 +73,20 @@ pub(super) fn of(name: &str) -> ImageContents {
             };
         }
     };
-    let folder = if bitnami { "/bitnami/redis/data" } else { "/data" };
+    let folder = if is_bitnami { "/bitnami/redis/data" } else { "/data" };
     let mut files = BTreeMap::from([(SETUP_SCRIPT_PATH.to_owned(), script.clone())]);
     let mut command = vec![SETUP_SCRIPT_PATH.to_owned()];
-    if last.starts_with("redis-stack") {
+    if base_name.starts_with("redis-stack") {
         files.insert("/entrypoint.sh".to_owned(), script.clone());
     }
-    if bitnami {
+    if is_bitnami {
         // Users call the scripts by these paths in their own commands.
         for product in ["redis-cluster", "redis", "valkey-cluster", "valkey"] {
             let folder = format!("/opt/bitnami/scripts/{product}");
             files.insert(format!("{folder}/run.sh"), script.clone());
             files.insert(format!("{folder}/entrypoint.sh"), "exec \"$@\"\n".to_owned());
         }
-        command = vec![format!("/opt/bitnami/scripts/{last}/run.sh")];
+        command = vec![format!("/opt/bitnami/scripts/{base_name}/run.sh")];
     }
     ImageContents {
         name: name.to_owned(),

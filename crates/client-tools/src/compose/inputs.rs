@@ -39,21 +39,21 @@ pub struct ServiceInputs {
 
 /// The specification and the services of the project with this Compose file, or else the default one, in all profiles.
 pub fn read(files: &Files, compose_file: Option<&str>) -> (Option<Spec>, Vec<ServiceInputs>) {
-    let named = compose_file.into_iter().map(String::from).collect();
-    let caller = Caller { files: named, profiles: vec!["*".into()], ..Caller::default() };
+    let compose_files = compose_file.into_iter().map(String::from).collect();
+    let caller = Caller { files: compose_files, profiles: vec!["*".into()], ..Caller::default() };
     let (spec, diagnostics) = (read_for(&caller, files).spec, &mut Diagnostics::default());
     let lab = lab(files, &caller, diagnostics);
     let Some((project, env)) = project(&caller, files, &lab, diagnostics) else {
         return (spec, Vec::new());
     };
-    let around = BuildInputs { files, lab: &lab, env: &env, running: None, server: None };
-    let images = service_images(&project, &around);
+    let build_inputs = BuildInputs { files, lab: &lab, env: &env, running: None, server: None };
+    let images = service_images(&project, &build_inputs);
     let inputs = |(service, (_, image)): (&ComposeService, (String, ImageContents))| {
         if service.image.is_none() && service.build.is_none() {
             return None;
         }
         let containers = spec.iter().flat_map(|it| &it.containers);
-        let mut own = containers.filter(|it| it.service == service.name);
+        let mut service_containers = containers.filter(|it| it.service == service.name);
         let dockerfile = service.build.as_ref().and_then(|it| {
             let name = it.dockerfile.as_deref().unwrap_or("Dockerfile");
             normalize_path(&format!("{}/{name}", it.context.value))
@@ -61,7 +61,7 @@ pub fn read(files: &Files, compose_file: Option<&str>) -> (Option<Spec>, Vec<Ser
         Some(ServiceInputs {
             name: service.name.clone(),
             is_simulated: image.has_redis
-                || own.any(|it| !matches!(it.program, Program::Other { .. })),
+                || service_containers.any(|it| !matches!(it.program, Program::Other { .. })),
             dockerfile,
             env_files: service.env_files.iter().map(|it| it.path.value.clone()).collect(),
             mounts: mounts(&project, service),

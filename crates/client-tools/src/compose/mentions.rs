@@ -26,14 +26,14 @@ pub fn mentioned<'a>(files: &'a Files, text: &str) -> BTreeSet<&'a str> {
                 || extension.is_some_and(|pattern| words.contains(&pattern))
                 || name.ends_with(".sh")
         };
-        let new: Vec<(&str, &str)> = files
+        let newly_found: Vec<(&str, &str)> = files
             .iter()
             .filter(|(path, _)| !found.contains(path) && (is_entry(path) || is_named(path)))
             .collect();
-        if new.is_empty() {
+        if newly_found.is_empty() {
             return found;
         }
-        for (path, text) in new {
+        for (path, text) in newly_found {
             found.insert(path);
             words.extend(words_of(text));
         }

@@ -138,8 +138,8 @@ pub fn service_images(caller: &Caller, files: &Files) -> BTreeMap<String, String
     let Some((project, env)) = project(caller, files, &lab, diagnostics) else {
         return BTreeMap::new();
     };
-    let around = BuildInputs { files, lab: &lab, env: &env, running: None, server: None };
-    build::service_images(&project, &around).into_iter().map(|(name, it)| (name, it.name)).gather()
+    let inputs = BuildInputs { files, lab: &lab, env: &env, running: None, server: None };
+    build::service_images(&project, &inputs).into_iter().map(|(name, it)| (name, it.name)).gather()
 }
 
 fn read_project(caller: &Caller, files: &Files, running: Option<&Spec>) -> LoadedProject {
@@ -222,22 +222,22 @@ fn merged(
 
 /// Copies the files, emptying those over the size limit. Oversized and non-text files are reported only if the project
 /// may use them.
-fn readable(files: &Files, named: &[String], diagnostics: &mut Diagnostics) -> Files {
+fn readable(files: &Files, compose_files: &[String], diagnostics: &mut Diagnostics) -> Files {
     let mut readable = Files::new();
-    let mut faults = Vec::new();
+    let mut unreadable = Vec::new();
     for (path, text) in files.iter() {
         let is_damaged =
             |line: &str| line.contains(['\0', '\u{fffd}']) && !line.trim_start().starts_with('#');
         if MAX_FILE_BYTES < text.len() {
-            faults.push((path, None));
+            unreadable.push((path, None));
         } else if let Some(line) = text.lines().position(is_damaged) {
-            faults.push((path, Some(line as u32 + 1)));
+            unreadable.push((path, Some(line as u32 + 1)));
         }
         readable.insert(path, if MAX_FILE_BYTES < text.len() { "" } else { text });
     }
     let used =
-        if faults.is_empty() { Default::default() } else { mentioned(&readable, &named.join(" ")) };
-    for (path, line) in faults.into_iter().filter(|(path, _)| used.contains(path)) {
+        if unreadable.is_empty() { Default::default() } else { mentioned(&readable, &compose_files.join(" ")) };
+    for (path, line) in unreadable.into_iter().filter(|(path, _)| used.contains(path)) {
         let sizes = [
             ("bytes", files.get(path).map_or(0, str::len).to_string()),
             ("limit", MAX_FILE_BYTES.to_string()),

@@ -51,16 +51,16 @@ pub const MAX_PADDING: usize = u16::MAX as usize;
 
 /// Like [`up`], with another title, such as `Stopping` or `Restarting`.
 pub fn progress(title: &str, rows: &[UpRow], columns: usize) -> Vec<String> {
-    let done = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
-    let name =
+    let done_count = rows.iter().filter(|row| row.progress != RowProgress::Working).count();
+    let name_width =
         rows.iter().map(|row| row.resource.chars().count()).max().unwrap_or(0).min(MAX_PADDING);
-    let mut lines = vec![format!("[+] {title} {done}/{}", rows.len())];
+    let mut lines = vec![format!("[+] {title} {done_count}/{}", rows.len())];
     for row in rows {
         let tenths = (row.elapsed_ms + 50) / 100;
-        let took = format!("{}.{}s", tenths / 10, tenths % 10);
-        let left = format!(" {} {:name$}  {}", mark(row), row.resource, row.status);
-        let gap = columns.saturating_sub(left.chars().count() + took.len()).max(1);
-        lines.push(format!("{left}{:gap$}{took}", ""));
+        let elapsed = format!("{}.{}s", tenths / 10, tenths % 10);
+        let left = format!(" {} {:name_width$}  {}", mark(row), row.resource, row.status);
+        let gap = columns.saturating_sub(left.chars().count() + elapsed.len()).max(1);
+        lines.push(format!("{left}{:gap$}{elapsed}", ""));
     }
     lines
 }
@@ -92,16 +92,16 @@ pub fn warning(at: Time, offset_minutes: i32, message: &str) -> String {
 /// The warnings that Compose prints for a project: unset variables, then an obsolete `version:`.
 pub fn warnings(reading: &LoadedProject, spec: &Spec) -> Vec<String> {
     let (start, zone) = (spec.start, reading.lab.utc_offset_minutes);
-    let of = |code: DiagnosticCode| {
+    let with_code = |code: DiagnosticCode| {
         reading.diagnostics.iter().filter(move |diagnostic| diagnostic.code == code)
     };
-    let unset = of(DiagnosticCode::VariableMissing).filter_map(|diagnostic| {
+    let unset = with_code(DiagnosticCode::VariableMissing).filter_map(|diagnostic| {
         let (_, name) = diagnostic.args.iter().find(|(key, _)| *key == "name")?;
         let description =
             format!("The \"{name}\" variable is not set. Defaulting to a blank string.");
         Some(warning(start, zone, &description))
     });
-    let version = of(DiagnosticCode::VersionObsolete).map(|diagnostic| {
+    let version = with_code(DiagnosticCode::VersionObsolete).map(|diagnostic| {
         let file = format!("{HOME}/{}/{}", spec.project, diagnostic.at.file);
         version_obsolete(start, zone, &file)
     });
@@ -120,8 +120,8 @@ pub fn log_line(container: &str, width: usize, line: &str) -> String {
 }
 
 /// Formats an error from the Docker daemon.
-pub fn daemon_error(why: &str) -> String {
-    format!("Error response from daemon: {why}")
+pub fn daemon_error(reason: &str) -> String {
+    format!("Error response from daemon: {reason}")
 }
 
 /// The line that `docker compose logs -f` prints when a followed container exits.

@@ -89,8 +89,8 @@ pub fn switch(files: &Files, profile: Profile) -> Files {
             text.split_inclusive('\n').map(|line| retag(line, profile)).collect::<String>(),
         );
     }
-    let follows = super::read(&retagged).spec.is_some_and(|spec| spec.profiles() == [profile]);
-    if follows { retagged } else { write(&retagged, ServerChoice::Fixed(profile)) }
+    let tags_suffice = super::read(&retagged).spec.is_some_and(|spec| spec.profiles() == [profile]);
+    if tags_suffice { retagged } else { write(&retagged, ServerChoice::Fixed(profile)) }
 }
 
 /// The value of a line `image: …`.
@@ -131,10 +131,10 @@ pub fn for_new_project(files: Files, caller: &Caller) -> Files {
 #[must_use]
 pub fn following_tags(files: &Files, caller: &Caller) -> Files {
     let folder = caller.folder.iter().filter(|_| files.get(LAB_FILE).is_none());
-    let named = folder.fold(files.clone(), |files, folder| {
+    let with_name = folder.fold(files.clone(), |files, folder| {
         files.with(LAB_FILE, serde_json::json!({ "project": folder }).to_string())
     });
-    write(&named, ServerChoice::Image)
+    write(&with_name, ServerChoice::Image)
 }
 
 pub(crate) fn has_later_version(spec: &Spec) -> bool {

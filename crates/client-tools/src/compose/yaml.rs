@@ -109,15 +109,15 @@ fn report(
     file: &Arc<str>,
     text: &str,
     error: &ScanError,
-    moved: &Reindented,
+    reindented: &Reindented,
     diagnostics: &mut Diagnostics,
 ) {
     let (line, column) = (error.marker().line(), error.marker().col());
-    let at = place(file, line, moved.column(line, column));
+    let at = place(file, line, reindented.column(line, column));
     let indentation = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
-    let tab = |line: &str| line[..indentation(line)].contains('\t') && !line.trim().is_empty();
-    let tabbed = text.lines().take(at.line as usize).position(tab);
-    match tabbed {
+    let has_tab = |line: &str| line[..indentation(line)].contains('\t') && !line.trim().is_empty();
+    let tab_line = text.lines().take(at.line as usize).position(has_tab);
+    match tab_line {
         Some(index) => diagnostics.add(&at.line(index as u32 + 1), DiagnosticCode::YamlTab, []),
         None => diagnostics.add(&at, DiagnosticCode::YamlBroken, [("text", error.info().into())]),
     }
@@ -222,13 +222,13 @@ impl Builder<'_> {
     }
 
     fn scalar(&mut self, text: &str, style: ScalarStyle, at: FilePlace) -> YamlValue {
-        let plain = style == ScalarStyle::Plain;
+        let is_plain = style == ScalarStyle::Plain;
         let kind = match text {
-            "" | "~" | "null" | "Null" | "NULL" if plain => YamlKind::Null,
+            "" | "~" | "null" | "Null" | "NULL" if is_plain => YamlKind::Null,
             _ if self.expects_key() => YamlKind::Scalar(text.into()),
             _ => YamlKind::Scalar((self.interpolate)(text, &at, self.diagnostics).into()),
         };
-        let style = if plain && !text.contains('$') { YamlStyle::Plain } else { YamlStyle::Normal };
+        let style = if is_plain && !text.contains('$') { YamlStyle::Plain } else { YamlStyle::Normal };
         YamlValue { at, kind, style }
     }
 
@@ -282,6 +282,7 @@ impl Builder<'_> {
         self.complete(YamlValue { at, ..value }, 0, weight)
     }
 
+    /// Adds a finished value to the open list or mapping. `weight` is its number of values; anchor 0 is none.
     fn complete(
         &mut self,
         value: YamlValue,

@@ -19,27 +19,27 @@ use slotlab_common::primitives::{Argv, Millis, NodeId, Reply};
 const MEET_DELAY: Millis = Millis(1000);
 
 /// `--cluster add-node`.
-pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
-    let job = shell.job;
+pub fn command(io: &mut ManagerIo) -> Flow<i32> {
+    let job = io.job;
     let args = job.cluster_args();
-    let (entry_host, entry_port) = shell.entry_address(&args[1..])?;
-    let (host, port) = shell.entry_address(&args[..1])?;
-    shell.info(format!(">>> Adding node {host}:{port} to cluster {entry_host}:{entry_port}\n"));
-    let cluster = load_cluster(shell, &entry_host, entry_port)?;
-    if !check(shell, &cluster, NodeListing::Show)?.is_healthy {
+    let (entry_host, entry_port) = io.entry_address(&args[1..])?;
+    let (host, port) = io.entry_address(&args[..1])?;
+    io.info(format!(">>> Adding node {host}:{port} to cluster {entry_host}:{entry_port}\n"));
+    let cluster = load_cluster(io, &entry_host, entry_port)?;
+    if !check(io, &cluster, NodeListing::Show)?.is_healthy {
         return Ok(1);
     }
-    let master = find_master(shell, &cluster)?;
+    let master = find_master(io, &cluster)?;
     let node = ManagedNode::new(cluster.free_link, &host, port, 0);
-    let sorry = format!("[ERR] Sorry, can't connect to node {host}:{port}\n");
-    let node = load_new_node(shell, node, &sorry)?;
-    let added = outcome(add(shell, &cluster, &node, master))?;
+    let connect_error = format!("[ERR] Sorry, can't connect to node {host}:{port}\n");
+    let node = load_new_node(io, node, &connect_error)?;
+    let added = outcome(add(io, &cluster, &node, master))?;
     Ok(i32::from(added.is_none()))
 }
 
 /// The master that the new node will replicate, or `None` if it joins as a master.
-fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<usize>> {
-    let job = shell.job;
+fn find_master(io: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<usize>> {
+    let job = io.job;
     let options = &job.options.cluster_options;
     if !options.slave {
         return Ok(None);
@@ -47,7 +47,7 @@ fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<u
     let Some(id) = &options.master_id else {
         let master = cluster.with_fewest_replicas();
         for master in master.iter().map(|&master| cluster.nodes[master].address()) {
-            shell.message(format!("Automatically selected master {master}\n"));
+            io.message(format!("Automatically selected master {master}\n"));
         }
         return Ok(master);
     };
@@ -55,54 +55,54 @@ fn find_master(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<u
     match cluster.find(id) {
         Some(master) => Ok(Some(master)),
         None => {
-            shell.error(format!("[ERR] No such master ID {id}\n"));
-            shell.exit(1)
+            io.error(format!("[ERR] No such master ID {id}\n"));
+            io.exit(1)
         }
     }
 }
 
 fn add(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     node: &ManagedNode,
     master: Option<usize>,
 ) -> Attempt<()> {
     let address = node.address();
     if master.is_none() {
-        copy_functions(shell, &cluster.nodes[0], node)?;
+        copy_functions(io, &cluster.nodes[0], node)?;
     }
-    shell.info(format!(">>> Send CLUSTER MEET to node {address} to make it join the cluster.\n"));
-    if let Err(failure) = meet(shell, node, &cluster.nodes[0], "CLUSTER MEET")? {
-        shell.report(node, failure);
+    io.info(format!(">>> Send CLUSTER MEET to node {address} to make it join the cluster.\n"));
+    if let Err(failure) = meet(io, node, &cluster.nodes[0], "CLUSTER MEET")? {
+        io.report(node, failure);
         return Err(Halt::Failed);
     }
     if let Some(master) = master {
-        shell.replay_log.request(Request::Sleep(MEET_DELAY))?;
+        io.replay_log.request(Request::Sleep(MEET_DELAY))?;
         let nodes: Vec<ManagedNode> = cluster.nodes.iter().chain([node]).cloned().collect();
-        wait_until_joined(shell, &nodes)?;
+        wait_until_joined(io, &nodes)?;
         let master = &cluster.nodes[master];
-        shell.info(format!(">>> Configure node as replica of {}.\n", master.address()));
-        replicate(shell, node, master.id)?;
+        io.info(format!(">>> Configure node as replica of {}.\n", master.address()));
+        replicate(io, node, master.id)?;
     }
-    shell.ok("[OK] New node added correctly.\n");
+    io.ok("[OK] New node added correctly.\n");
     Ok(())
 }
 
-fn replicate(shell: &mut ManagerIo, node: &ManagedNode, master: NodeId) -> Attempt<()> {
-    shell.call_or_fail(node, format!("CLUSTER REPLICATE {master}").as_str()).map(|_| ())
+fn replicate(io: &mut ManagerIo, node: &ManagedNode, master: NodeId) -> Attempt<()> {
+    io.call_or_fail(node, format!("CLUSTER REPLICATE {master}").as_str()).map(|_| ())
 }
 
 /// Copies the functions of the cluster to a new master; a replica gets them from its master.
-fn copy_functions(shell: &mut ManagerIo, entry: &ManagedNode, node: &ManagedNode) -> Attempt<()> {
+fn copy_functions(io: &mut ManagerIo, entry: &ManagedNode, node: &ManagedNode) -> Attempt<()> {
     let address = node.address();
     // This is redis-cli's text for a missing reply.
     let text = |failure: Failure| failure.unwrap_or_else(|| "NULL reply".to_owned());
-    shell.info(">>> Getting functions from cluster\n");
-    let functions = match shell.call(entry, "FUNCTION DUMP")? {
+    io.info(">>> Getting functions from cluster\n");
+    let functions = match io.call(entry, "FUNCTION DUMP")? {
         Ok(Reply::Bulk(functions)) => functions,
         Ok(_) => Bytes::new(),
         Err(failure) => {
-            shell.info(format!(
+            io.info(format!(
                 ">>> Failed retrieving Functions from the cluster, skip this step as Redis version \
                  do not support function command (error = '{}')\n",
                 text(failure)
@@ -110,10 +110,10 @@ fn copy_functions(shell: &mut ManagerIo, entry: &ManagedNode, node: &ManagedNode
             return Ok(());
         }
     };
-    shell.info(format!(
+    io.info(format!(
         ">>> Send FUNCTION LIST to {address} to verify there is no functions in it\n"
     ));
-    let error = match shell.call(node, "FUNCTION LIST")? {
+    let error = match io.call(node, "FUNCTION LIST")? {
         Ok(Reply::Array(known)) if known.is_empty() => None,
         Ok(_) => Some(
             ">>> New node already contains functions and can not be added to the cluster. Use \
@@ -125,13 +125,13 @@ fn copy_functions(shell: &mut ManagerIo, entry: &ManagedNode, node: &ManagedNode
         }
     };
     if let Some(error) = error {
-        shell.error(error);
+        io.error(error);
         return Err(Halt::Failed);
     }
-    shell.info(format!(">>> Send FUNCTION RESTORE to {address}\n"));
+    io.info(format!(">>> Send FUNCTION RESTORE to {address}\n"));
     let words = [Bytes::from_static(b"FUNCTION"), Bytes::from_static(b"RESTORE"), functions];
-    if let Err(failure) = shell.call(node, Argv::new(words))? {
-        shell.error(format!(
+    if let Err(failure) = io.call(node, Argv::new(words))? {
+        io.error(format!(
             ">>> Failed loading functions to the new node (error = '{}')\r\n",
             text(failure)
         ));

@@ -22,40 +22,40 @@ const MEET_DELAY: Millis = Millis(1000);
 ///
 /// Errors are not reported: a master that refuses its slots (it had some already) shows only in the
 /// final check.
-pub fn configure(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
+pub fn configure(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
     let nodes =
-        shell.for_each_cached(nodes, |shell, node| flush_node_config(shell, node).map(Some))?;
-    shell.info(">>> Nodes configuration updated\n");
-    shell.info(">>> Assign a different config epoch to each node\n");
+        io.for_each_cached(nodes, |io, node| flush_node_config(io, node).map(Some))?;
+    io.info(">>> Nodes configuration updated\n");
+    io.info(">>> Assign a different config epoch to each node\n");
     for (node, epoch) in nodes.iter().zip(1..) {
         // The reply is ignored: a node that already has an epoch keeps it.
-        shell.run_cached(|shell| {
-            shell.call(node, format!("cluster set-config-epoch {epoch}").as_str()).map(|_| ())
+        io.run_cached(|io| {
+            io.call(node, format!("cluster set-config-epoch {epoch}").as_str()).map(|_| ())
         })?;
     }
     Ok(nodes)
 }
 
 /// Sends `CLUSTER REPLICATE` to the pending replicas, once the nodes know each other.
-pub fn replicate(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
-    shell.for_each_cached(nodes, |shell, node| flush_node_config(shell, node).map(Some)).map(|_| ())
+pub fn replicate(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
+    io.for_each_cached(nodes, |io, node| flush_node_config(io, node).map(Some)).map(|_| ())
 }
 
 /// Sends a dirty node its planned slots or master. A replica that does not know its master yet refuses, and stays
 /// dirty.
-fn flush_node_config(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<ManagedNode> {
+fn flush_node_config(io: &mut ManagerIo, node: &ManagedNode) -> Flow<ManagedNode> {
     let mut node = node.clone();
     if !node.dirty {
         return Ok(node);
     }
     match node.replicates {
         Some(master) => {
-            let told = shell.call(&node, format!("CLUSTER REPLICATE {master}").as_str())?;
-            node.dirty = told.is_err();
+            let reply = io.call(&node, format!("CLUSTER REPLICATE {master}").as_str())?;
+            node.dirty = reply.is_err();
         }
         None => {
             // An error is ignored, as in redis-cli.
-            let _ = shell.call(&node, add_slots(&node))?;
+            let _ = io.call(&node, add_slots(&node))?;
             node.dirty = false;
         }
     }
@@ -79,42 +79,42 @@ fn add_slots(node: &ManagedNode) -> Argv {
 }
 
 /// Makes all nodes meet the first one, then sleeps for a second.
-pub fn meet_first_node(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
-    shell.info(">>> Sending CLUSTER MEET messages to join the cluster\n");
+pub fn meet_first_node(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
+    io.info(">>> Sending CLUSTER MEET messages to join the cluster\n");
     for node in &nodes[1..] {
-        shell.run_cached(|shell| match meet(shell, node, &nodes[0], "cluster meet")? {
+        io.run_cached(|io| match meet(io, node, &nodes[0], "cluster meet")? {
             Ok(()) => Ok(()),
             Err(failure) => {
                 match failure {
-                    Some(error) => shell.node_error(node, &error),
-                    None => shell.replay_log.print_stderr("Failed to send CLUSTER MEET command.\n"),
+                    Some(error) => io.node_error(node, &error),
+                    None => io.replay_log.print_stderr("Failed to send CLUSTER MEET command.\n"),
                 }
-                shell.exit(1)
+                io.exit(1)
             }
         })?;
     }
-    shell.replay_log.request(Request::Sleep(MEET_DELAY)).map(|_| ())
+    io.replay_log.request(Request::Sleep(MEET_DELAY)).map(|_| ())
 }
 
 /// Sends `CLUSTER MEET` to `node` with the IP address of `first`, since hostnames are not accepted, and its bus port if
 /// that is not the default. `verb` is the command name in the case that redis-cli uses.
 pub fn meet(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     node: &ManagedNode,
     first: &ManagedNode,
     verb: &str,
 ) -> Flow<Result<(), Failure>> {
     let CliAnswer::Resolved(Some(ip)) =
-        shell.replay_log.request(Request::Resolve { host: first.host.to_string() })?
+        io.replay_log.request(Request::Resolve { host: first.host.to_string() })?
     else {
-        shell
+        io
             .replay_log
             .print_stderr(format!("Invalid IP address or hostname specified: {}\n", first.host));
-        return shell.exit(1);
+        return io.exit(1);
     };
     let mut command = format!("{verb} {ip} {}", first.port);
     if first.bus_port != 0 && first.bus_port != first.port + BUS_PORT_OFFSET {
         command += &format!(" {}", first.bus_port);
     }
-    Ok(shell.call(node, command.as_str())?.map(|_| ()))
+    Ok(io.call(node, command.as_str())?.map(|_| ()))
 }

@@ -22,15 +22,15 @@ pub(super) fn ranges(slots: &SlotSet) -> String {
 
 /// Moves the slots and prints `#` for each. If `verbose`, it also prints a heading and a dot for each poll of the job.
 pub(super) fn move_slots(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     [source, target]: [&ManagedNode; 2],
     slots: &SlotSet,
     verbose: bool,
 ) -> Flow<Result<(), Failure>> {
-    shell.run_cached(|shell| {
+    io.run_cached(|io| {
         let ranges = ranges(slots);
         if verbose {
-            shell.plain(format!(
+            io.plain(format!(
                 "Moving slot range {ranges} from {} to {} via atomic slot migration",
                 source.address(),
                 target.address()
@@ -41,19 +41,19 @@ pub(super) fn move_slots(
             ranges.replace('-', " "),
             target.id
         );
-        if let Err(failure) = shell.call(source, command.as_str())? {
+        if let Err(failure) = io.call(source, command.as_str())? {
             return Ok(Err(failure));
         }
         loop {
-            let result = shell.run_cached(|shell| {
-                shell.plain(if verbose { "." } else { "" });
-                shell.replay_log.request(Request::Sleep(POLL))?;
-                Ok(shell
+            let result = io.run_cached(|io| {
+                io.plain(if verbose { "." } else { "" });
+                io.replay_log.request(Request::Sleep(POLL))?;
+                Ok(io
                     .call(source, "CLUSTER GETSLOTMIGRATIONS")?
                     .map_or_else(|failure| Some(Err(failure)), |jobs| result_of(&jobs, &ranges)))
             })?;
             if let Some(result) = result {
-                shell.plain("#".repeat(if result.is_ok() { slots.len().into() } else { 0 }));
+                io.plain("#".repeat(if result.is_ok() { slots.len().into() } else { 0 }));
                 return Ok(result);
             }
         }

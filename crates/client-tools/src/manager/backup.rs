@@ -13,37 +13,37 @@ use slotlab_common::primitives::{NodeId, Reply, Slot};
 use std::fmt::Write as _;
 
 /// `--cluster backup`.
-pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
-    let job = shell.job;
+pub fn command(io: &mut ManagerIo) -> Flow<i32> {
+    let job = io.job;
     let args = job.cluster_args();
-    let (host, port) = shell.entry_address(&args[..1])?;
-    let cluster = load_cluster(shell, &host, port)?;
-    let findings = check(shell, &cluster, NodeListing::Show)?;
+    let (host, port) = io.entry_address(&args[..1])?;
+    let cluster = load_cluster(io, &host, port)?;
+    let findings = check(io, &cluster, NodeListing::Show)?;
     let errors = if findings.is_healthy { 0 } else { findings.errors };
     let folder = &args[1];
     for node in cluster.nodes.iter().filter(|node| node.replicates.is_none()) {
-        shell.info(format!(">>> Node {} -> Saving RDB...\n", node.address()));
-        shell.run_cached(|shell| save_rdb(shell, node, folder))?;
+        io.info(format!(">>> Node {} -> Saving RDB...\n", node.address()));
+        io.run_cached(|io| save_rdb(io, node, folder))?;
     }
     let nodes: Vec<String> = cluster.nodes.iter().map(|node| json(node, errors)).collect();
     let path = in_folder(folder, "nodes.json");
-    shell.info(format!("Saving cluster configuration to: {path}\n"));
+    io.info(format!("Saving cluster configuration to: {path}\n"));
     let bytes = format!("[\n{}\n]", nodes.join(",\n")).into();
     if let CliAnswer::NotWritten(_) =
-        shell.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?
+        io.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?
     {
-        shell.error(format!("Could not save nodes to: {path}\n"));
+        io.error(format!("Could not save nodes to: {path}\n"));
         // redis-cli prints this error in the success colour too.
-        shell.ok("[ERR] Failed to back cluster!\n");
+        io.ok("[ERR] Failed to back cluster!\n");
         return Ok(1);
     }
     if !findings.is_healthy {
-        shell.warn(
+        io.warn(
             "*** Cluster seems to have some problems, please be aware of it if you're going to \
              restore this backup.\n",
         );
     }
-    shell.ok(format!("[OK] Backup created into: {folder}\n"));
+    io.ok(format!("[OK] Backup created into: {folder}\n"));
     Ok(0)
 }
 
@@ -53,30 +53,30 @@ fn in_folder(folder: &str, file: &str) -> String {
 }
 
 /// Downloads a master's dataset with `SYNC`, as a new replica would, and writes it to a file.
-fn save_rdb(shell: &mut ManagerIo, node: &ManagedNode, folder: &str) -> Flow<()> {
+fn save_rdb(io: &mut ManagerIo, node: &ManagedNode, folder: &str) -> Flow<()> {
     let file = format!("redis-node-{}-{}-{}.rdb", node.host, node.port, node.id);
     let path = in_folder(folder, &file);
-    let bytes = match shell.call(node, "SYNC")? {
+    let bytes = match io.call(node, "SYNC")? {
         Ok(Reply::Bulk(bytes)) => bytes,
         Ok(_) | Err(None) => {
-            shell.replay_log.print_stderr("Error reading bulk length while SYNCing\n");
-            return shell.exit(1);
+            io.replay_log.print_stderr("Error reading bulk length while SYNCing\n");
+            return io.exit(1);
         }
         Err(Some(error)) => {
-            shell.replay_log.print_stderr(format!("SYNC with master failed: -{error}\n"));
-            return shell.exit(1);
+            io.replay_log.print_stderr(format!("SYNC with master failed: -{error}\n"));
+            return io.exit(1);
         }
     };
-    shell
+    io
         .replay_log
         .print_stderr(format!("SYNC sent to master, writing {} bytes to '{path}'\n", bytes.len()));
     if let CliAnswer::NotWritten(why) =
-        shell.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?
+        io.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?
     {
-        shell.replay_log.print_stderr(format!("Error opening '{path}': {why}\n"));
-        return shell.exit(1);
+        io.replay_log.print_stderr(format!("Error opening '{path}': {why}\n"));
+        return io.exit(1);
     }
-    shell.replay_log.print_stderr("Transfer finished with success.\n");
+    io.replay_log.print_stderr("Transfer finished with success.\n");
     Ok(())
 }
 

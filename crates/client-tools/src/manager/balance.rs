@@ -20,17 +20,17 @@ pub struct SlotShare {
 
 /// Computes the balances. Returns whether any master deviates from its share by more than `threshold` percent.
 pub fn compute_balances(shares: &mut [SlotShare], total_weight: f32, threshold: f32) -> bool {
-    let mut worth_it = false;
+    let mut exceeds_threshold = false;
     for share in &mut *shares {
         let expected = to_int(f32::from(Slot::COUNT) / total_weight * share.weight);
         share.balance = (share.slots as i32).wrapping_sub(expected);
-        worth_it |= threshold > 0.0
+        exceeds_threshold |= threshold > 0.0
             && match share.slots {
                 0 => expected > 1,
                 slots => error(expected, slots) > threshold,
             };
     }
-    worth_it
+    exceeds_threshold
 }
 
 /// Casts as C does: NaN and out-of-range values become `i32::MIN`.

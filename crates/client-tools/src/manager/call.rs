@@ -11,21 +11,21 @@ use slotlab_common::primitives::resp::Protocol;
 use slotlab_common::primitives::{Argv, Reply};
 
 /// `--cluster call`.
-pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
-    let job = shell.job;
+pub fn command(io: &mut ManagerIo) -> Flow<i32> {
+    let job = io.job;
     let [_, words @ ..] = job.cluster_args() else { return Ok(1) };
-    let (host, port) = shell.entry_address(&job.cluster_args()[..1])?;
-    let cluster = load_cluster(shell, &host, port)?;
-    shell.info(">>> Calling");
-    shell.plain(format!(" {}\n", words.join(" ")));
+    let (host, port) = io.entry_address(&job.cluster_args()[..1])?;
+    let cluster = load_cluster(io, &host, port)?;
+    io.info(">>> Calling");
+    io.plain(format!(" {}\n", words.join(" ")));
     let options = &job.options.cluster_options;
-    let asked =
+    let is_selected =
         |is_replica: bool| if is_replica { !options.only_masters } else { !options.only_replicas };
     let argv = Argv::new(words.iter().map(|word| word.as_bytes().to_vec()));
-    for node in cluster.nodes.iter().filter(|node| asked(node.replicates.is_some())) {
-        let reply = shell.run_cached(|shell| shell.replay_log.call(node.link, argv.clone()))?;
+    for node in cluster.nodes.iter().filter(|node| is_selected(node.replicates.is_some())) {
+        let reply = io.run_cached(|io| io.replay_log.call(node.link, argv.clone()))?;
         let text = reply.map_or_else(|| "Failed!".to_owned(), raw);
-        shell.plain(format!("{}: {text}\n", node.address()));
+        io.plain(format!("{}: {text}\n", node.address()));
     }
     Ok(0)
 }

@@ -25,70 +25,70 @@ pub enum NodeListing {
 }
 
 /// `--cluster check` and `--cluster fix`.
-pub fn command(shell: &mut ManagerIo, fix: Fix) -> Flow<i32> {
-    let (host, port) = shell.entry_address(shell.job.cluster_args())?;
-    let cluster = load_cluster(shell, &host, port)?;
-    show_masters(shell, &cluster)?;
-    let findings = check_and_fix(shell, cluster, NodeListing::Show, fix)?;
+pub fn command(io: &mut ManagerIo, fix: Fix) -> Flow<i32> {
+    let (host, port) = io.entry_address(io.job.cluster_args())?;
+    let cluster = load_cluster(io, &host, port)?;
+    show_masters(io, &cluster)?;
+    let findings = check_and_fix(io, cluster, NodeListing::Show, fix)?;
     Ok(i32::from(!findings.is_healthy))
 }
 
 /// Checks a cluster without changing it.
 pub fn check(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
-    blocks: NodeListing,
+    listing: NodeListing,
 ) -> Flow<CheckFindings> {
-    shell.run_cached(|shell| check_and_fix(shell, cluster.clone(), blocks, Fix::No))
+    io.run_cached(|io| check_and_fix(io, cluster.clone(), listing, Fix::No))
 }
 
 fn check_and_fix(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     mut cluster: ManagedCluster,
-    blocks: NodeListing,
+    listing: NodeListing,
     fix: Fix,
 ) -> Flow<CheckFindings> {
     let first = cluster.nodes[0].address();
-    shell.info(format!(">>> Performing Cluster Check (using node {first})\n"));
-    if blocks == NodeListing::Show {
-        shell.show_nodes(&cluster.nodes);
+    io.info(format!(">>> Performing Cluster Check (using node {first})\n"));
+    if listing == NodeListing::Show {
+        io.show_nodes(&cluster.nodes);
     }
     let mut findings = CheckFindings { is_healthy: true, errors: 0 };
-    check_agreement(shell, &cluster, &mut findings)?;
-    let open = report_open_slots(shell, &cluster.nodes, &mut findings);
+    check_agreement(io, &cluster, &mut findings)?;
+    let open = report_open_slots(io, &cluster.nodes, &mut findings);
     if fix == Fix::Yes && !open.is_empty() {
-        findings.is_healthy = fix_open::fix_all(shell, &mut cluster, &open)?;
+        findings.is_healthy = fix_open::fix_all(io, &mut cluster, &open)?;
     }
-    let covered = report_coverage(shell, &cluster, &mut findings);
-    if fix == Fix::Yes && !covered && fix_coverage::fix(shell, &cluster)? {
+    let covered = report_coverage(io, &cluster, &mut findings);
+    if fix == Fix::Yes && !covered && fix_coverage::fix(io, &cluster)? {
         findings.is_healthy = true;
     }
-    if shell.job.options.cluster_options.search_multiple_owners {
-        owners::search(shell, &cluster, fix, &mut findings)?;
+    if io.job.options.cluster_options.search_multiple_owners {
+        owners::search(io, &cluster, fix, &mut findings)?;
     }
     Ok(findings)
 }
 
 fn check_agreement(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     findings: &mut CheckFindings,
 ) -> Flow<()> {
-    if agree(shell, &cluster.nodes)? {
-        shell.ok("[OK] All nodes agree about slots configuration.\n");
+    if agree(io, &cluster.nodes)? {
+        io.ok("[OK] All nodes agree about slots configuration.\n");
     } else {
-        findings.record_problem(shell, "[ERR] Nodes don't agree about configuration!\n");
+        findings.record_problem(io, "[ERR] Nodes don't agree about configuration!\n");
     }
     Ok(())
 }
 
 /// Reports the open slots and returns them in the order of redis-cli's hash table.
 fn report_open_slots(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     nodes: &[ManagedNode],
     findings: &mut CheckFindings,
 ) -> Vec<Slot> {
-    shell.info(">>> Check for open slots...\n");
+    io.info(">>> Check for open slots...\n");
     let mut open: Vec<String> = Vec::new();
     for node in nodes {
         for (state, slots) in [("migrating", &node.migrating), ("importing", &node.importing)] {
@@ -98,7 +98,7 @@ fn report_open_slots(
             let slots: Vec<String> = slots.iter().map(|(slot, _)| slot.to_string()).collect();
             let (address, list) = (node.address(), slots.join(","));
             findings.record_problem(
-                shell,
+                io,
                 &format!("[WARNING] Node {address} has slots in {state} state {list}.\n"),
             );
             open.extend(slots);
@@ -107,24 +107,24 @@ fn report_open_slots(
     let open = order_after_replacing(open.iter().map(String::as_str));
     if !open.is_empty() {
         let all = open.join(",");
-        shell.error(format!("[WARNING] The following slots are open: {all}.\n"));
+        io.error(format!("[WARNING] The following slots are open: {all}.\n"));
     }
     open.iter().filter_map(|slot| Slot::new(slot.parse().ok()?)).collect()
 }
 
 /// Reports and returns whether every slot is claimed by some node.
 fn report_coverage(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     findings: &mut CheckFindings,
 ) -> bool {
-    shell.info(">>> Check slots coverage...\n");
-    let all = cluster.covered().len() == Slot::COUNT;
-    if all {
-        shell.ok("[OK] All 16384 slots covered.\n");
+    io.info(">>> Check slots coverage...\n");
+    let is_covered = cluster.covered().len() == Slot::COUNT;
+    if is_covered {
+        io.ok("[OK] All 16384 slots covered.\n");
     } else {
         // redis-cli prints two newlines: one in the message and one from its logger.
-        findings.record_problem(shell, "[ERR] Not all 16384 slots are covered by nodes.\n\n");
+        findings.record_problem(io, "[ERR] Not all 16384 slots are covered by nodes.\n\n");
     }
-    all
+    is_covered
 }

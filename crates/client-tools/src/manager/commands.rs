@@ -50,49 +50,49 @@ const COMMANDS: [Command; 13] = [
 ];
 
 /// Runs the subcommand, after prompting for the import source's password if that was requested.
-pub fn run(shell: &mut ManagerIo) -> Flow<i32> {
-    if !shell.job.options.cluster_options.from_askpass {
-        return run_command(shell);
+pub fn run(io: &mut ManagerIo) -> Flow<i32> {
+    if !io.job.options.cluster_options.from_askpass {
+        return run_command(io);
     }
     let prompt = "Please input import source node password: ".to_owned();
-    let answer = shell.replay_log.request(Request::ReadLine { prompt })?;
-    let mut options = Options::clone(&shell.job.options);
+    let answer = io.replay_log.request(Request::ReadLine { prompt })?;
+    let mut options = Options::clone(&io.job.options);
     if let CliAnswer::Line(Some(line)) = answer {
         let password = String::from_utf8_lossy(&line).into_owned();
         options.cluster_options.from_pass = Some(password);
     }
-    let job = Job { options: Arc::new(options), ..shell.job.clone() };
-    run_command(&mut ManagerIo { job: &job, replay_log: shell.replay_log })
+    let job = Job { options: Arc::new(options), ..io.job.clone() };
+    run_command(&mut ManagerIo { job: &job, replay_log: io.replay_log })
 }
 
-fn run_command(shell: &mut ManagerIo) -> Flow<i32> {
-    let options = &shell.job.options;
+fn run_command(io: &mut ManagerIo) -> Flow<i32> {
+    let options = &io.job.options;
     if options.auth.is_some() && options.warns_about_auth {
-        shell.replay_log.print_stderr(PASSWORD_WARNING);
+        io.replay_log.print_stderr(PASSWORD_WARNING);
     }
     let name = options.cluster.as_ref().map_or("", |command| command.name.as_str());
     let Some(command) = COMMANDS.iter().find(|command| command.name == name) else {
-        shell.replay_log.print_stderr("Unknown --cluster subcommand\n");
+        io.replay_log.print_stderr("Unknown --cluster subcommand\n");
         return Ok(1);
     };
-    let count = shell.job.cluster_args().len();
+    let count = io.job.cluster_args().len();
     let fits = match command.arity {
         Arity::Exactly(words) => count == words,
         Arity::AtLeast(words) => count >= words,
     };
     if !fits {
-        shell
+        io
             .replay_log
             .print_stderr("[ERR] Wrong number of arguments for specified --cluster sub command\n");
         return Ok(1);
     }
-    (command.run)(shell)
+    (command.run)(io)
 }
 
-fn help(shell: &mut ManagerIo) -> Flow<i32> {
+fn help(io: &mut ManagerIo) -> Flow<i32> {
     let text: String =
-        HELP.split_inclusive('\n').map(|line| shell.replay_log.reword(line)).collect();
-    shell.plain(text);
+        HELP.split_inclusive('\n').map(|line| io.replay_log.reword(line)).collect();
+    io.plain(text);
     Ok(1)
 }
 

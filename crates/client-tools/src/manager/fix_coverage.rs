@@ -56,21 +56,21 @@ const KINDS: [Kind; 3] = [
 ];
 
 /// Covers the uncovered slots. Returns whether at least one was fixed and none failed.
-pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
-    refuse_if_unreachable(shell, cluster, "slots coverage")?;
-    shell.info(">>> Fixing slots coverage...\n");
-    let Some(all) = shell.run_cached(|shell| find(shell, cluster))? else { return Ok(false) };
+pub fn fix(io: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
+    refuse_if_unreachable(io, cluster, "slots coverage")?;
+    io.info(">>> Fixing slots coverage...\n");
+    let Some(uncovered) = io.run_cached(|io| find(io, cluster))? else { return Ok(false) };
     let mut fixed = 0;
     for kind in KINDS {
-        let own = |_: &mut ManagerIo| {
-            Ok(all.iter().filter(|(_, holders)| (kind.matches)(holders)).cloned().collect())
+        let slots_of_kind = |_: &mut ManagerIo| {
+            Ok(uncovered.iter().filter(|(_, holders)| (kind.matches)(holders)).cloned().collect())
         };
-        let slots: Uncovered = shell.run_cached(own)?;
-        if slots.is_empty() || !confirm_fix(shell, &kind, &slots)? {
+        let slots: Uncovered = io.run_cached(slots_of_kind)?;
+        if slots.is_empty() || !confirm_fix(io, &kind, &slots)? {
             continue;
         }
-        let covered = shell.for_each_cached(&slots, |shell, (slot, holders)| {
-            outcome((kind.cover)(shell, cluster, *slot, holders))
+        let covered = io.for_each_cached(&slots, |io, (slot, holders)| {
+            outcome((kind.cover)(io, cluster, *slot, holders))
         })?;
         if covered.len() < slots.len() {
             return Ok(false);
@@ -81,10 +81,10 @@ pub fn fix(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
 }
 
 /// The uncovered slots and the masters with keys in them; `None` if a node failed to answer.
-fn find(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
-    let slots: Arc<[Slot]> = shell.run_cached(|_| Ok(cluster.uncovered().into()))?;
-    let found = shell
-        .for_each_cached(&slots, |shell, slot| outcome(find_holders(shell, cluster, *slot)))?;
+fn find(io: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
+    let slots: Arc<[Slot]> = io.run_cached(|_| Ok(cluster.uncovered().into()))?;
+    let found = io
+        .for_each_cached(&slots, |io, slot| outcome(find_holders(io, cluster, *slot)))?;
     if found.len() < slots.len() {
         return Ok(None);
     }
@@ -95,14 +95,14 @@ fn find(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovere
 
 /// The masters with keys of the slot.
 fn find_holders(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
 ) -> Attempt<Arc<[usize]>> {
     let mut holders = Vec::new();
     for at in cluster.masters() {
         let command = format!("CLUSTER GETKEYSINSLOT {slot} 1");
-        if shell.call_or_fail(&cluster.nodes[at], command.as_str())? != Reply::Array(Vec::new()) {
+        if io.call_or_fail(&cluster.nodes[at], command.as_str())? != Reply::Array(Vec::new()) {
             holders.push(at);
         }
     }
@@ -115,62 +115,62 @@ fn hash_table_order(holders: &Holders) -> Vec<Slot> {
     order.iter().filter_map(|slot| Slot::new(slot.parse().ok()?)).collect()
 }
 
-fn confirm_fix(shell: &mut ManagerIo, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
-    shell.run_cached(|shell| {
-        shell.plain(kind.title);
+fn confirm_fix(io: &mut ManagerIo, kind: &Kind, slots: &Uncovered) -> Flow<bool> {
+    io.run_cached(|io| {
+        io.plain(kind.title);
         let all = SlotSet::of_ranges(slots.iter().map(|(slot, _)| (*slot, *slot)).collect());
-        shell.plain(format!("{}\n", bracketed(&all)));
+        io.plain(format!("{}\n", bracketed(&all)));
         Ok(())
     })?;
-    confirm(shell, kind.question)
+    confirm(io, kind.question)
 }
 
 /// A random master: the same one for all slots of a second, since the generator is seeded anew for each
 /// with the time.
 fn cover_with_any(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     _holders: &[usize],
 ) -> Attempt<()> {
     let masters: Vec<usize> = cluster.masters().collect();
-    let mut rand = GlibcRand::new(shell.replay_log.now().unix_s() as u32);
-    cover(shell, cluster, slot, masters[rand.index(masters.len())])
+    let mut rand = GlibcRand::new(io.replay_log.now().unix_s() as u32);
+    cover(io, cluster, slot, masters[rand.index(masters.len())])
 }
 
 fn cover_with_holder(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     holders: &[usize],
 ) -> Attempt<()> {
-    cover(shell, cluster, slot, holders[0])
+    cover(io, cluster, slot, holders[0])
 }
 
-fn cover(shell: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot, owner: usize) -> Attempt<()> {
+fn cover(io: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot, owner: usize) -> Attempt<()> {
     let address = cluster.nodes[owner].address();
-    shell.info(format!(">>> Covering slot {slot} with {address}\n"));
-    shell.set_owner(cluster, owner, slot, false)
+    io.info(format!(">>> Covering slot {slot} with {address}\n"));
+    io.set_owner(cluster, owner, slot, false)
 }
 
 /// Gives the slot to the master with the most keys, and moves the others' keys to it.
 fn cover_with_fullest(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     holders: &[usize],
 ) -> Attempt<()> {
-    let owner = shell.with_most_keys(cluster, holders, slot)?.ok_or(Halt::Failed)?;
+    let owner = io.with_most_keys(cluster, holders, slot)?.ok_or(Halt::Failed)?;
     let address = cluster.nodes[owner].address();
-    shell.info(format!(">>> Covering slot {slot} moving keys to {address}\n"));
-    shell.set_owner(cluster, owner, slot, true)?;
+    io.info(format!(">>> Covering slot {slot} moving keys to {address}\n"));
+    io.set_owner(cluster, owner, slot, true)?;
     for &at in holders.iter().filter(|&&at| at != owner) {
         // In the importing state, the node does not redirect the commands that move its keys.
         for state in ["NODE", "IMPORTING"] {
-            shell.set_slot(&cluster.nodes[at], slot, state, &cluster.nodes[owner])?;
+            io.set_slot(&cluster.nodes[at], slot, state, &cluster.nodes[owner])?;
         }
-        try_move_slot(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
-        shell.set_stable(&cluster.nodes[at], slot)?;
+        try_move_slot(io, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
+        io.set_stable(&cluster.nodes[at], slot)?;
     }
     Ok(())
 }

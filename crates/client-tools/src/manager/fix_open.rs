@@ -18,14 +18,14 @@ use slotlab_common::primitives::{NodeId, Slot};
 use std::sync::Arc;
 
 /// Repairs the slots one by one, stopping at the first failure. Returns whether all were repaired.
-pub fn fix_all(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slots: &[Slot]) -> Flow<bool> {
+pub fn fix_all(io: &mut ManagerIo, cluster: &mut ManagedCluster, slots: &[Slot]) -> Flow<bool> {
     for &slot in slots {
-        let (fixed, now) = shell.run_cached(|shell| {
-            let mut now = cluster.clone();
-            let fixed = outcome(fix_open_slot(shell, &mut now, slot))?.is_some();
-            Ok((fixed, now))
+        let (fixed, updated) = io.run_cached(|io| {
+            let mut updated = cluster.clone();
+            let fixed = outcome(fix_open_slot(io, &mut updated, slot))?.is_some();
+            Ok((fixed, updated))
         })?;
-        *cluster = now;
+        *cluster = updated;
         if !fixed {
             return Ok(false);
         }
@@ -35,21 +35,21 @@ pub fn fix_all(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slots: &[Slo
 
 /// Exits if any master is unreachable, unless `--cluster-fix-with-unreachable-masters` is given.
 pub fn refuse_if_unreachable(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
-    what: &str,
+    slot_move: &str,
 ) -> Flow<()> {
     let count = cluster.unreachable_masters;
-    if count == 0 || shell.job.options.cluster_options.fix_with_unreachable_masters {
+    if count == 0 || io.job.options.cluster_options.fix_with_unreachable_masters {
         return Ok(());
     }
-    shell.warn(format!(
-        "*** Fixing {what} with {count} unreachable masters is dangerous: redis-cli will assume that \
+    io.warn(format!(
+        "*** Fixing {slot_move} with {count} unreachable masters is dangerous: redis-cli will assume that \
          slots about masters that are not reachable are not covered, and will try to reassign them \
          to the reachable nodes. This can cause data loss and is rarely what you want to do. If you \
          really want to proceed use the --cluster-fix-with-unreachable-masters option.\n"
     ));
-    shell.exit(1)
+    io.exit(1)
 }
 
 /// The nodes involved in an open slot, by their indices in the cluster.
@@ -64,39 +64,39 @@ struct OpenSlot {
     importing_text: String,
 }
 
-fn fix_open_slot(shell: &mut ManagerIo, cluster: &mut ManagedCluster, slot: Slot) -> Attempt<()> {
-    refuse_if_unreachable(shell, cluster, "open slots")?;
-    shell.info(format!(">>> Fixing open slot {slot}\n"));
-    let owners = find_owners(shell, cluster, slot)?;
+fn fix_open_slot(io: &mut ManagerIo, cluster: &mut ManagedCluster, slot: Slot) -> Attempt<()> {
+    refuse_if_unreachable(io, cluster, "open slots")?;
+    io.info(format!(">>> Fixing open slot {slot}\n"));
+    let owners = find_owners(io, cluster, slot)?;
     let owner = if let [owner] = owners[..] { Some(owner) } else { None };
-    let mut open = find_states(shell, cluster, slot, owner)?;
+    let mut open = find_states(io, cluster, slot, owner)?;
     open.owners = owners;
     let owner = match owner {
         Some(owner) => owner,
-        None => choose_owner(shell, cluster, slot, &mut open)?,
+        None => choose_owner(io, cluster, slot, &mut open)?,
     };
-    demote_other_owners(shell, cluster, slot, owner, &mut open)?;
+    demote_other_owners(io, cluster, slot, owner, &mut open)?;
     match (&open.migrating[..], &open.importing[..]) {
         ([source], [target]) => {
-            finish_migration(shell, cluster, Move { slot, source: *source, target: *target })
+            finish_migration(io, cluster, Move { slot, source: *source, target: *target })
         }
-        ([], [_, ..]) => move_keys_to_owner(shell, cluster, slot, owner, &open.importing),
-        ([source], [_, _, ..]) => choose_target(shell, cluster, slot, owner, *source, &open),
-        ([node], []) => close(shell, cluster, slot, owner, *node, &open),
-        _ => give_up(shell, cluster, slot, owner, &open),
+        ([], [_, ..]) => move_keys_to_owner(io, cluster, slot, owner, &open.importing),
+        ([source], [_, _, ..]) => choose_target(io, cluster, slot, owner, *source, &open),
+        ([node], []) => close(io, cluster, slot, owner, *node, &open),
+        _ => give_up(io, cluster, slot, owner, &open),
     }
 }
 
 /// The masters that own the slot or have keys of it.
-fn find_owners(shell: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot) -> Attempt<Vec<usize>> {
+fn find_owners(io: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot) -> Attempt<Vec<usize>> {
     let mut owners = Vec::new();
     for at in cluster.masters() {
         let node = &cluster.nodes[at];
         if node.slots.contains(slot) {
             owners.push(at);
-        } else if shell.count_keys(node, slot)? > 0 {
+        } else if io.count_keys(node, slot)? > 0 {
             let address = node.address();
-            shell.warn(format!("*** Found keys about slot {slot} in non-owner node {address}!\n"));
+            io.warn(format!("*** Found keys about slot {slot} in non-owner node {address}!\n"));
             owners.push(at);
         }
     }
@@ -106,7 +106,7 @@ fn find_owners(shell: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot) -> A
 /// The masters that have the slot open; one that has not, but has keys and is not the owner, counts as
 /// importing.
 fn find_states(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: Option<usize>,
@@ -119,9 +119,9 @@ fn find_states(
             open.migrating.push(at);
         } else if has(&node.importing) {
             open.importing.push(at);
-        } else if owner != Some(at) && shell.count_keys(node, slot)? > 0 {
+        } else if owner != Some(at) && io.count_keys(node, slot)? > 0 {
             let address = node.address();
-            shell.warn(format!("*** Found keys about slot {slot} in node {address}!\n"));
+            io.warn(format!("*** Found keys about slot {slot} in node {address}!\n"));
             open.importing.push(at);
         }
     }
@@ -129,28 +129,28 @@ fn find_states(
     open.importing_text = cluster.addresses(&open.importing);
     let states = [("migrating", &open.migrating_text), ("importing", &open.importing_text)];
     for (state, nodes) in states.into_iter().filter(|(_, nodes)| !nodes.is_empty()) {
-        shell.plain(format!("Set as {state} in: {nodes}\n"));
+        io.plain(format!("Set as {state} in: {nodes}\n"));
     }
     Ok(open)
 }
 
 /// Makes the master with the most keys the owner, since there is none or there are several.
 fn choose_owner(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     slot: Slot,
     open: &mut OpenSlot,
 ) -> Attempt<usize> {
-    shell.info(">>> No single clear owner for the slot, selecting an owner by # of keys...\n");
+    io.info(">>> No single clear owner for the slot, selecting an owner by # of keys...\n");
     let all: Vec<usize> = (0..cluster.nodes.len()).collect();
-    let Some(owner) = shell.with_most_keys(cluster, &all, slot)? else {
-        shell.error("[ERR] Can't select a slot owner. Impossible to fix.\n");
+    let Some(owner) = io.with_most_keys(cluster, &all, slot)? else {
+        io.error("[ERR] Can't select a slot owner. Impossible to fix.\n");
         return Err(Halt::Failed);
     };
     let address = cluster.nodes[owner].address();
-    shell.warn(format!("*** Configuring {address} as the slot owner\n"));
-    shell.set_stable(&cluster.nodes[owner], slot)?;
-    shell.set_owner(cluster, owner, slot, false)?;
+    io.warn(format!("*** Configuring {address} as the slot owner\n"));
+    io.set_stable(&cluster.nodes[owner], slot)?;
+    io.set_owner(cluster, owner, slot, false)?;
     Arc::make_mut(&mut cluster.nodes[owner].slots).insert(slot);
     open.migrating.retain(|&node| node != owner);
     open.importing.retain(|&node| node != owner);
@@ -159,7 +159,7 @@ fn choose_owner(
 
 /// If there are several owners, turns all but `owner` into importers.
 fn demote_other_owners(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -169,10 +169,10 @@ fn demote_other_owners(
         return Ok(());
     }
     for at in std::mem::take(&mut open.owners).into_iter().filter(|&at| at != owner) {
-        shell.delete_slot(cluster, &cluster.nodes[at], slot)?;
+        io.delete_slot(cluster, &cluster.nodes[at], slot)?;
         Arc::make_mut(&mut cluster.nodes[at].slots).remove(slot);
         for state in ["node", "importing"] {
-            shell.set_slot(&cluster.nodes[at], slot, state, &cluster.nodes[owner])?;
+            io.set_slot(&cluster.nodes[at], slot, state, &cluster.nodes[owner])?;
         }
         open.importing.retain(|&node| node != at);
         open.importing.push(at);
@@ -183,21 +183,21 @@ fn demote_other_owners(
 
 /// Case 1: one node migrates the slot and one imports it, so the migration is completed.
 fn finish_migration(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &mut ManagedCluster,
-    what: Move,
+    slot_move: Move,
 ) -> Attempt<()> {
-    let (slot, source, target) = (what.slot, what.source, what.target);
+    let (slot, source, target) = (slot_move.slot, slot_move.source, slot_move.target);
     let (from, to) = (cluster.nodes[source].address(), cluster.nodes[target].address());
-    shell.info(format!(">>> Case 1: Moving slot {slot} from {from} to {to}\n"));
-    try_move_slot(shell, cluster, what, MoveStyle::FIX)?;
-    cluster.record_move(what);
+    io.info(format!(">>> Case 1: Moving slot {slot} from {from} to {to}\n"));
+    try_move_slot(io, cluster, slot_move, MoveStyle::FIX)?;
+    cluster.record_move(slot_move);
     Ok(())
 }
 
 /// Case 2: no node migrates the slot, so the importers' keys move to the owner.
 fn move_keys_to_owner(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -205,16 +205,16 @@ fn move_keys_to_owner(
 ) -> Attempt<()> {
     let to = &cluster.nodes[owner];
     let address = to.address();
-    shell.info(format!(">>> Case 2: Moving all the {slot} slot keys to its owner {address}\n"));
+    io.info(format!(">>> Case 2: Moving all the {slot} slot keys to its owner {address}\n"));
     for &at in importing.iter().filter(|&&at| at != owner) {
-        try_move_slot(shell, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
+        try_move_slot(io, cluster, Move { slot, source: at, target: owner }, MoveStyle::COLD)?;
         let address = cluster.nodes[at].address();
-        shell.info(format!(">>> Setting {slot} as STABLE in {address}\n"));
-        shell.set_stable(&cluster.nodes[at], slot)?;
+        io.info(format!(">>> Setting {slot} as STABLE in {address}\n"));
+        io.set_stable(&cluster.nodes[at], slot)?;
     }
     // A cold move does not announce the owner, so do it here.
     for at in cluster.masters().filter(|&at| at != owner) {
-        shell.set_slot(&cluster.nodes[at], slot, "NODE", to)?;
+        io.set_slot(&cluster.nodes[at], slot, "NODE", to)?;
     }
     Ok(())
 }
@@ -222,7 +222,7 @@ fn move_keys_to_owner(
 /// Case 3: one node migrates the slot, and several import it but have no keys. The intended target gets the slot, or
 /// else it is set stable everywhere.
 fn choose_target(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -230,30 +230,30 @@ fn choose_target(
     open: &OpenSlot,
 ) -> Attempt<()> {
     let from = &cluster.nodes[source];
-    let meant = from.migrating.iter().find(|(open, _)| *open == slot).map(|(_, id)| *id);
+    let intended = from.migrating.iter().find(|(open, _)| *open == slot).map(|(_, id)| *id);
     let mut target = None;
     for &at in &open.importing {
         // A node that fails to answer counts as empty.
-        if outcome(shell.count_keys(&cluster.nodes[at], slot))?.is_some_and(|keys| keys > 0) {
-            return give_up(shell, cluster, slot, owner, open);
+        if outcome(io.count_keys(&cluster.nodes[at], slot))?.is_some_and(|keys| keys > 0) {
+            return give_up(io, cluster, slot, owner, open);
         }
-        target = if meant == Some(cluster.nodes[at].id) { Some(at) } else { target };
+        target = if intended == Some(cluster.nodes[at].id) { Some(at) } else { target };
     }
     if let Some(target) = target {
         let (from, to) = (from.address(), cluster.nodes[target].address());
-        shell.info(format!(
+        io.info(format!(
             ">>> Case 3: Moving slot {slot} from {from} to {to} and closing it on all the other \
              importing nodes.\n"
         ));
-        try_move_slot(shell, cluster, Move { slot, source, target }, MoveStyle::FIX)?;
+        try_move_slot(io, cluster, Move { slot, source, target }, MoveStyle::FIX)?;
     } else {
-        shell.info(format!(
+        io.info(format!(
             ">>> Case 3: Closing slot {slot} on both migrating and importing nodes.\n"
         ));
-        shell.set_stable(from, slot)?;
+        io.set_stable(from, slot)?;
     }
     for &at in open.importing.iter().filter(|&&at| target != Some(at)) {
-        shell.set_stable(&cluster.nodes[at], slot)?;
+        io.set_stable(&cluster.nodes[at], slot)?;
     }
     Ok(())
 }
@@ -261,7 +261,7 @@ fn choose_target(
 /// Case 4: no node imports the slot, and the migrating node owns it or has no keys, as after an interrupted reshard.
 /// The slot is set stable.
 fn close(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     slot: Slot,
     owner: usize,
@@ -271,23 +271,23 @@ fn close(
     let node = &cluster.nodes[at];
     let command = format!("CLUSTER GETKEYSINSLOT {slot} 10");
     if at != owner
-        && shell.call_or_fail(node, command.as_str())?
+        && io.call_or_fail(node, command.as_str())?
             != slotlab_common::primitives::Reply::Array(Vec::new())
     {
-        return give_up(shell, cluster, slot, owner, open);
+        return give_up(io, cluster, slot, owner, open);
     }
-    shell.info(format!(">>> Case 4: Closing slot {slot} on {}\n", node.address()));
-    shell.set_stable(node, slot)
+    io.info(format!(">>> Case 4: Closing slot {slot} on {}\n", node.address()));
+    io.set_stable(node, slot)
 }
 
 fn give_up(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     _slot: Slot,
     owner: usize,
     open: &OpenSlot,
 ) -> Attempt<()> {
-    shell.error(format!(
+    io.error(format!(
         "[ERR] Sorry, redis-cli can't fix this slot yet (work in progress). Slot is set as migrating \
          in {}, as importing in {}, owner is {}\n",
         open.migrating_text,
@@ -299,10 +299,10 @@ fn give_up(
 
 /// Moves a slot or its keys. A failure has already been printed and fails the attempt.
 pub fn try_move_slot(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
-    what: Move,
-    how: MoveStyle,
+    slot_move: Move,
+    style: MoveStyle,
 ) -> Attempt<()> {
-    move_slot(shell, cluster, what, how)?.map_err(|_| Halt::Failed)
+    move_slot(io, cluster, slot_move, style)?.map_err(|_| Halt::Failed)
 }

@@ -20,39 +20,39 @@ const MAX_DOTS: usize = 20;
 const MAX_DOTS_PER_NODE: f32 = 0.15;
 
 /// Polls the nodes once a second until they agree.
-pub fn wait_until_joined(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
-    shell.plain("Waiting for the cluster to join\n");
+pub fn wait_until_joined(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
+    io.plain("Waiting for the cluster to join\n");
     let timeout = MAX_DOTS + (nodes.len() as f32 * MAX_DOTS_PER_NODE) as usize;
     let mut dots = 0;
-    while !agree(shell, nodes)? {
-        shell.run_cached(|shell| {
-            shell.plain(".");
-            shell.replay_log.request(Request::Sleep(POLL_INTERVAL))
+    while !agree(io, nodes)? {
+        io.run_cached(|io| {
+            io.plain(".");
+            io.replay_log.request(Request::Sleep(POLL_INTERVAL))
         })?;
         dots += 1;
         if dots > timeout {
-            shell.run_cached(|shell| report_unreachable(shell, nodes))?;
+            io.run_cached(|io| report_unreachable(io, nodes))?;
             dots = 0;
         }
     }
-    shell.plain("\n");
+    io.plain("\n");
     Ok(())
 }
 
 /// Whether all nodes agree about slot ownership. Stops at the first node that differs.
-pub fn agree(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<bool> {
+pub fn agree(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<bool> {
     // One node always agrees with itself.
     let [first, others @ ..] = nodes else { return Ok(true) };
     if others.is_empty() {
         return Ok(true);
     }
-    shell.run_cached(|shell| {
-        let Some(theirs) = shell.run_cached(|shell| ask_signature(shell, first))? else {
+    io.run_cached(|io| {
+        let Some(expected) = io.run_cached(|io| ask_signature(io, first))? else {
             return Ok(false);
         };
         for node in others {
             let same =
-                shell.run_cached(|shell| Ok(ask_signature(shell, node)?.as_ref() == Some(&theirs)));
+                io.run_cached(|io| Ok(ask_signature(io, node)?.as_ref() == Some(&expected)));
             if !same? {
                 return Ok(false);
             }
@@ -61,8 +61,8 @@ pub fn agree(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<bool> {
     })
 }
 
-fn ask_signature(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Option<Arc<str>>> {
-    let text = shell.call_for_text(node, "CLUSTER NODES")?.ok();
+fn ask_signature(io: &mut ManagerIo, node: &ManagedNode) -> Flow<Option<Arc<str>>> {
+    let text = io.call_for_text(node, "CLUSTER NODES")?.ok();
     Ok(text.and_then(|text| signature(&text)).map(Arc::from))
 }
 
@@ -83,24 +83,24 @@ fn owner_and_slots(line: &str) -> Option<String> {
 }
 
 /// Asks every node which peers it cannot reach, and prints a warning.
-fn report_unreachable(shell: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
-    let mut told: Vec<(String, Vec<String>)> = Vec::new();
+fn report_unreachable(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<()> {
+    let mut unreachable: Vec<(String, Vec<String>)> = Vec::new();
     for node in nodes {
-        let text = match shell.call_for_text(node, "CLUSTER NODES")? {
+        let text = match io.call_for_text(node, "CLUSTER NODES")? {
             Ok(text) => text,
             Err(failure) => {
-                shell.report(node, failure);
+                io.report(node, failure);
                 continue;
             }
         };
         for address in text.lines().filter_map(unreachable_address) {
-            match told.iter_mut().find(|(known, _)| known == address) {
+            match unreachable.iter_mut().find(|(known, _)| known == address) {
                 Some((_, reporters)) => reporters.push(node.address()),
-                None => told.push((address.to_owned(), vec![node.address()])),
+                None => unreachable.push((address.to_owned(), vec![node.address()])),
             }
         }
     }
-    warn(shell, &told);
+    warn(io, &unreachable);
     Ok(())
 }
 
@@ -112,24 +112,24 @@ fn unreachable_address(line: &str) -> Option<&str> {
     (lost && !flags.contains("myself")).then_some(*address)
 }
 
-fn warn(shell: &mut ManagerIo, told: &[(String, Vec<String>)]) {
-    if told.is_empty() {
+fn warn(io: &mut ManagerIo, unreachable: &[(String, Vec<String>)]) {
+    if unreachable.is_empty() {
         return;
     }
-    shell.plain("\n");
-    shell.error(format!("Warning: {} node(s) may be unreachable\n", told.len()));
-    for address in order_after_replacing(told.iter().map(|(address, _)| address.as_str())) {
-        shell.error(match bus_port(address) {
+    io.plain("\n");
+    io.error(format!("Warning: {} node(s) may be unreachable\n", unreachable.len()));
+    for address in order_after_replacing(unreachable.iter().map(|(address, _)| address.as_str())) {
+        io.error(match bus_port(address) {
             Some((ip, port)) => {
                 format!(" - The port {port} of node {ip} may be unreachable from:\n")
             }
             None => format!(" - Node {address} may be unreachable from:\n"),
         });
-        let reporters = told.iter().find(|(known, _)| known == address);
+        let reporters = unreachable.iter().find(|(known, _)| known == address);
         for reporter in reporters.into_iter().flat_map(|(_, reporters)| reporters) {
-            shell.error(format!("   {reporter}\n"));
+            io.error(format!("   {reporter}\n"));
         }
-        shell.error(
+        io.error(
             "Cluster bus ports must be reachable by every node.\n\
              Remember that cluster bus ports are different from standard instance ports.\n",
         );

@@ -27,65 +27,65 @@ pub fn parse_address(text: &str) -> Option<(&str, i32)> {
 
 /// Connects to a node that will join a cluster, and checks that it is in cluster mode and empty. `refusal_reason` is an
 /// additional error to print if the connection fails.
-pub fn load_new_node(shell: &mut ManagerIo, node: ManagedNode, why_not: &str) -> Flow<ManagedNode> {
-    shell.run_cached(|shell| {
+pub fn load_new_node(io: &mut ManagerIo, node: ManagedNode, refusal_reason: &str) -> Flow<ManagedNode> {
+    io.run_cached(|io| {
         let mut node = node;
-        if !shell.connect(&node)? {
-            if !why_not.is_empty() {
-                shell.error(why_not);
+        if !io.connect(&node)? {
+            if !refusal_reason.is_empty() {
+                io.error(refusal_reason);
             }
-            return shell.exit(1);
+            return io.exit(1);
         }
-        require_cluster_node(shell, &node)?;
-        match own_line(shell, &node)? {
+        require_cluster_node(io, &node)?;
+        match own_line(io, &node)? {
             Ok(line) => node.read_own_line(&line),
             Err(failure) => {
-                shell.report(&node, failure);
-                return shell.exit(1);
+                io.report(&node, failure);
+                return io.exit(1);
             }
         }
-        require_empty(shell, &node)?;
+        require_empty(io, &node)?;
         Ok(node)
     })
 }
 
-fn require_cluster_node(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
-    let (why, known) = match shell.call_for_text(node, "INFO")? {
+fn require_cluster_node(io: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
+    let (reason, known) = match io.call_for_text(node, "INFO")? {
         Ok(info) if info_number(&info, "cluster_enabled").unwrap_or(0) != 0 => return Ok(()),
         Err(Some(error)) => (error, None),
         Ok(_) | Err(None) => {
             ("is not configured as a cluster node.".to_owned(), Some(KnownError::ClusterDisabled))
         }
     };
-    shell.error(format!("[ERR] Node {} {why}\n", node.address()));
-    shell.replay_log.mark_last(known);
-    shell.exit(1)
+    io.error(format!("[ERR] Node {} {reason}\n", node.address()));
+    io.replay_log.mark_last(known);
+    io.exit(1)
 }
 
 /// Exits unless the node knows no other node and has no key in database 0. Slots and epochs are not checked.
-fn require_empty(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
-    let why = match is_empty(shell, node)? {
+fn require_empty(io: &mut ManagerIo, node: &ManagedNode) -> Flow<()> {
+    let reason = match is_empty(io, node)? {
         Ok(true) => return Ok(()),
         Err(Some(error)) => error,
         Ok(false) | Err(None) => NOT_EMPTY.to_owned(),
     };
-    shell.error(format!("[ERR] Node {} {why}\n", node.address()));
-    shell.exit(1)
+    io.error(format!("[ERR] Node {} {reason}\n", node.address()));
+    io.exit(1)
 }
 
-fn is_empty(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<bool, Failure>> {
-    match shell.call_for_text(node, "INFO")? {
+fn is_empty(io: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<bool, Failure>> {
+    match io.call_for_text(node, "INFO")? {
         Ok(info) if info.contains("db0:") => return Ok(Ok(false)),
         Ok(_) => {}
         Err(failure) => return Ok(Err(failure)),
     }
-    let info = shell.call_for_text(node, "CLUSTER INFO")?;
+    let info = io.call_for_text(node, "CLUSTER INFO")?;
     Ok(info.map(|info| info_number(&info, "cluster_known_nodes") == Some(1)))
 }
 
 /// The line of `CLUSTER NODES` that a node writes about itself.
-fn own_line(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<NodeLine, Failure>> {
-    let nodes = match shell.call_for_text(node, "CLUSTER NODES")? {
+fn own_line(io: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<NodeLine, Failure>> {
+    let nodes = match io.call_for_text(node, "CLUSTER NODES")? {
         Ok(nodes) => nodes,
         Err(failure) => return Ok(Err(failure)),
     };
@@ -93,47 +93,47 @@ fn own_line(shell: &mut ManagerIo, node: &ManagedNode) -> Flow<Result<NodeLine, 
         nodes.lines().find(|line| line.split(' ').nth(2).is_some_and(|f| f.contains("myself")));
     match own.map(str::parse) {
         Some(Ok(line)) => Ok(Ok(line)),
-        _ => Ok(invalid_reply(shell)),
+        _ => Ok(invalid_reply(io)),
     }
 }
 
-fn invalid_reply<T>(shell: &mut ManagerIo) -> Result<T, Failure> {
-    shell.replay_log.print_stderr("Error: invalid CLUSTER NODES reply\n");
+fn invalid_reply<T>(io: &mut ManagerIo) -> Result<T, Failure> {
+    io.replay_log.print_stderr("Error: invalid CLUSTER NODES reply\n");
     Err(None)
 }
 
 /// Connects to the entry node and loads the cluster from it.
-pub fn load_cluster(shell: &mut ManagerIo, host: &str, port: i32) -> Flow<ManagedCluster> {
-    shell.run_cached(|shell| {
+pub fn load_cluster(io: &mut ManagerIo, host: &str, port: i32) -> Flow<ManagedCluster> {
+    io.run_cached(|io| {
         let entry = ManagedNode::new(LinkId(0), host, port, 0);
-        if !shell.connect(&entry)? {
-            return shell.exit(1);
+        if !io.connect(&entry)? {
+            return io.exit(1);
         }
-        load_from(shell, entry)
+        load_from(io, entry)
     })
 }
 
 /// Loads the cluster from a node whose connection is open.
-pub fn load_from(shell: &mut ManagerIo, entry: ManagedNode) -> Flow<ManagedCluster> {
-    shell.run_cached(|shell| {
-        require_cluster_node(shell, &entry)?;
-        let topology = match shell.call_for_text(&entry, "CLUSTER NODES")? {
-            Ok(text) => text.parse::<Topology>().or_else(|_| invalid_reply(shell)),
+pub fn load_from(io: &mut ManagerIo, entry: ManagedNode) -> Flow<ManagedCluster> {
+    io.run_cached(|io| {
+        require_cluster_node(io, &entry)?;
+        let topology = match io.call_for_text(&entry, "CLUSTER NODES")? {
+            Ok(text) => text.parse::<Topology>().or_else(|_| invalid_reply(io)),
             Err(failure) => Err(failure),
         };
         let topology = match topology {
             Ok(topology) => topology,
             Err(failure) => {
-                shell.report(&entry, failure);
-                return shell.exit(1);
+                io.report(&entry, failure);
+                return io.exit(1);
             }
         };
-        load_friends(shell, entry, topology)
+        load_friends(io, entry, topology)
     })
 }
 
 fn load_friends(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     entry: ManagedNode,
     topology: Topology,
 ) -> Flow<ManagedCluster> {
@@ -146,17 +146,17 @@ fn load_friends(
         ManagedCluster { nodes: vec![entry], unreachable_masters: 0, free_link: LinkId(1) };
     for line in topology.nodes.iter().filter(|line| Some(line.id) != own_id) {
         let link = cluster.free_link;
-        let friend = shell.run_cached(|shell| load_friend(shell, link, line))?;
+        let friend = io.run_cached(|io| load_friend(io, link, line))?;
         cluster.free_link = LinkId(link.0 + 1);
         match friend {
             Ok(friend) => cluster.nodes.push(friend),
             Err(lost) => cluster.unreachable_masters += usize::from(!lost.is_slave),
         }
     }
-    if !shell.replay_log.pins.order.is_empty() {
-        reorder(&mut cluster.nodes[1..], &shell.replay_log.pins.order);
+    if !io.replay_log.pins.order.is_empty() {
+        reorder(&mut cluster.nodes[1..], &io.replay_log.pins.order);
     }
-    count_replicas(shell, &mut cluster.nodes);
+    count_replicas(io, &mut cluster.nodes);
     Ok(cluster)
 }
 
@@ -175,37 +175,37 @@ fn reorder(nodes: &mut [ManagedNode], order: &[String]) {
 
 /// Loads a peer ("friend" in redis-cli) from its own `CLUSTER NODES`. Returns `Err` if it is unreachable or failed.
 fn load_friend(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     link: LinkId,
     line: &NodeLine,
 ) -> Flow<Result<ManagedNode, ManagedNode>> {
     let mut friend = ManagedNode::friend(link, line);
-    let known = load_own_view(shell, &mut friend)?;
-    Ok(if known && !friend.is_failed { Ok(friend) } else { Err(friend) })
+    let is_loaded = load_own_view(io, &mut friend)?;
+    Ok(if is_loaded && !friend.is_failed { Ok(friend) } else { Err(friend) })
 }
 
-fn load_own_view(shell: &mut ManagerIo, friend: &mut ManagedNode) -> Flow<bool> {
-    if friend.host.is_empty() || friend.port == 0 || !shell.connect(friend)? {
+fn load_own_view(io: &mut ManagerIo, friend: &mut ManagedNode) -> Flow<bool> {
+    if friend.host.is_empty() || friend.port == 0 || !io.connect(friend)? {
         return Ok(false);
     }
-    match own_line(shell, friend)? {
+    match own_line(io, friend)? {
         Ok(line) => {
             friend.read_own_line(&line);
             Ok(true)
         }
         Err(_) => {
-            shell.error(format!("[ERR] Unable to load info for node {}\n", friend.address()));
+            io.error(format!("[ERR] Unable to load info for node {}\n", friend.address()));
             Ok(false)
         }
     }
 }
 
-fn count_replicas(shell: &mut ManagerIo, nodes: &mut [ManagedNode]) {
+fn count_replicas(io: &mut ManagerIo, nodes: &mut [ManagedNode]) {
     for i in 0..nodes.len() {
         let Some(master) = nodes[i].replicates else { continue };
         match nodes.iter_mut().find(|node| node.id == master) {
             Some(node) => node.replica_count += 1,
-            None => shell.warn(format!(
+            None => io.warn(format!(
                 "*** WARNING: {} claims to be slave of unknown node ID {master}.\n",
                 nodes[i].address()
             )),

@@ -27,13 +27,13 @@ enum Batch {
 
 /// Moves all keys of a slot. With `dots`, it prints a dot for each key.
 pub fn migrate_keys(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
-    what: Move,
+    slot_move: Move,
     dots: bool,
 ) -> Flow<Result<(), Failure>> {
     loop {
-        match shell.run_cached(|shell| next_batch(shell, cluster, what, dots))? {
+        match io.run_cached(|io| next_batch(io, cluster, slot_move, dots))? {
             Batch::Moved => {}
             Batch::None => return Ok(Ok(())),
             Batch::Failed(failure) => return Ok(Err(failure)),
@@ -42,19 +42,19 @@ pub fn migrate_keys(
 }
 
 fn next_batch(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
-    what: Move,
+    slot_move: Move,
     dots: bool,
 ) -> Flow<Batch> {
-    let (source, target) = (&cluster.nodes[what.source], &cluster.nodes[what.target]);
-    let slot = what.slot;
-    let most = shell.job.options.cluster_options.pipeline;
-    let command = format!("CLUSTER GETKEYSINSLOT {slot} {most}");
-    let keys = match shell.call(source, command.as_str())? {
+    let (source, target) = (&cluster.nodes[slot_move.source], &cluster.nodes[slot_move.target]);
+    let slot = slot_move.slot;
+    let batch_size = io.job.options.cluster_options.pipeline;
+    let command = format!("CLUSTER GETKEYSINSLOT {slot} {batch_size}");
+    let keys = match io.call(source, command.as_str())? {
         Ok(reply) => texts(&reply),
         Err(failure) => {
-            shell.report(source, failure.clone());
+            io.report(source, failure.clone());
             return Ok(Batch::Failed(failure));
         }
     };
@@ -62,18 +62,18 @@ fn next_batch(
         return Ok(Batch::None);
     }
     let migrate = Migrate { cluster, source, target, slot, keys: &keys };
-    match shell.call(source, migrate.command(&shell.job.options, false))? {
+    match io.call(source, migrate.command(&io.job.options, false))? {
         Ok(_) => {}
         // The next command will notice the closed connection.
         Err(None) => return Ok(Batch::Moved),
         Err(Some(error)) => {
-            if let Err(failure) = migrate.retry(shell, &error)? {
+            if let Err(failure) = migrate.retry(io, &error)? {
                 return Ok(Batch::Failed(failure));
             }
         }
     }
     if dots {
-        shell.plain(".".repeat(keys.len()));
+        io.plain(".".repeat(keys.len()));
     }
     Ok(Batch::Moved)
 }
@@ -109,104 +109,104 @@ impl Migrate<'_> {
     }
 
     /// Retries after a recoverable error. Returns the error if one remains.
-    fn retry(&self, shell: &mut ManagerIo, error: &str) -> Flow<Result<(), Failure>> {
+    fn retry(&self, io: &mut ManagerIo, error: &str) -> Flow<Result<(), Failure>> {
         let busy = error.contains("BUSYKEY");
         if busy {
-            if !self.may_replace(shell)? {
+            if !self.may_replace(io)? {
                 return Ok(Err(None));
             }
         } else {
-            match shell.is_served(self.cluster, self.source, self.slot)? {
-                Ok(false) => self.assign_unserved_slot(shell)?,
-                Ok(true) => return Ok(Err(self.report_error(shell, error))),
+            match io.is_served(self.cluster, self.source, self.slot)? {
+                Ok(false) => self.assign_unserved_slot(io)?,
+                Ok(true) => return Ok(Err(self.report_error(io, error))),
                 Err(failure) => {
-                    shell.report(self.source, failure);
-                    return Ok(Err(self.report_error(shell, error)));
+                    io.report(self.source, failure);
+                    return Ok(Err(self.report_error(io, error)));
                 }
             }
         }
-        match shell.call(self.source, self.command(&shell.job.options, busy))? {
+        match io.call(self.source, self.command(&io.job.options, busy))? {
             Ok(_) => Ok(Ok(())),
-            Err(Some(error)) => Ok(Err(self.report_error(shell, &error))),
+            Err(Some(error)) => Ok(Err(self.report_error(io, &error))),
             Err(None) => Ok(Err(None)),
         }
     }
 
-    fn report_error(&self, shell: &mut ManagerIo, error: &str) -> Failure {
-        shell.plain("\n");
-        shell.node_error(self.source, error);
+    fn report_error(&self, io: &mut ManagerIo, error: &str) -> Failure {
+        io.plain("\n");
+        io.node_error(self.source, error);
         Some(error.to_owned())
     }
 
     /// During `fix`, assigns an unserved slot to the target in the source's view.
-    fn assign_unserved_slot(&self, shell: &mut ManagerIo) -> Flow<()> {
-        if !shell.job.is_fix() {
+    fn assign_unserved_slot(&self, io: &mut ManagerIo) -> Flow<()> {
+        if !io.job.is_fix() {
             return Ok(());
         }
         let (slot, target) = (self.slot, self.target);
-        shell.warn(format!(
+        io.warn(format!(
             "*** Slot was not served, setting owner to node {}.\n",
             target.address()
         ));
         let command = format!("CLUSTER SETSLOT {slot} node {}", target.id);
-        if let Err(failure) = shell.call(self.source, command.as_str())? {
-            shell.report(self.source, failure);
+        if let Err(failure) = io.call(self.source, command.as_str())? {
+            io.report(self.source, failure);
         }
         Ok(())
     }
 
     /// Whether keys that exist on the target may be replaced: their values are equal, or `--cluster-replace` is given.
-    fn may_replace(&self, shell: &mut ManagerIo) -> Flow<bool> {
-        shell.warn("\n*** Target key exists\n");
-        if !shell.job.options.cluster_options.replace {
-            shell.warn("*** Checking key values on both nodes...\n");
-            let Some(different) = self.different_keys(shell)? else {
-                shell.error("*** Value check failed!\n");
+    fn may_replace(&self, io: &mut ManagerIo) -> Flow<bool> {
+        io.warn("\n*** Target key exists\n");
+        if !io.job.options.cluster_options.replace {
+            io.warn("*** Checking key values on both nodes...\n");
+            let Some(different) = self.different_keys(io)? else {
+                io.error("*** Value check failed!\n");
                 return Ok(false);
             };
             if !different.is_empty() {
-                self.report_different_keys(shell, &different);
+                self.report_different_keys(io, &different);
                 return Ok(false);
             }
         }
-        shell.warn("*** Replacing target keys...\n");
+        io.warn("*** Replacing target keys...\n");
         Ok(true)
     }
 
     /// The keys that have different values on the two nodes; `None` if the comparison failed.
-    fn different_keys(&self, shell: &mut ManagerIo) -> Flow<Option<Vec<Bytes>>> {
+    fn different_keys(&self, io: &mut ManagerIo) -> Flow<Option<Vec<Bytes>>> {
         let words = [Bytes::from_static(b"DEBUG"), Bytes::from_static(b"DIGEST-VALUE")];
         let command = Argv::new(words.into_iter().chain(self.keys.iter().cloned()));
-        let here = shell.call(self.source, command.clone())?;
-        if here == Err(None) {
+        let on_source = io.call(self.source, command.clone())?;
+        if on_source == Err(None) {
             return Ok(None);
         }
-        let there = shell.call(self.target, command)?;
-        match (here, there) {
-            (Ok(here), Ok(there)) => {
-                let digests = texts(&here).into_iter().zip(texts(&there));
-                let differ = |(here, there): &(Bytes, Bytes)| {
-                    here != there
-                        && ![here, there].iter().any(|digest| **digest == MISSING_KEY_DIGEST)
+        let on_target = io.call(self.target, command)?;
+        match (on_source, on_target) {
+            (Ok(on_source), Ok(on_target)) => {
+                let digests = texts(&on_source).into_iter().zip(texts(&on_target));
+                let differ = |(on_source, on_target): &(Bytes, Bytes)| {
+                    on_source != on_target
+                        && ![on_source, on_target].iter().any(|digest| **digest == MISSING_KEY_DIGEST)
                 };
                 let keys = digests.zip(self.keys).filter(|(digests, _)| differ(digests));
                 Ok(Some(keys.map(|(_, key)| key.clone()).collect()))
             }
             (_, Err(None)) => Ok(None),
-            (here, there) => {
-                if let Err(failure) = here {
-                    shell.report(self.source, failure);
+            (on_source, on_target) => {
+                if let Err(failure) = on_source {
+                    io.report(self.source, failure);
                 }
-                if let Err(failure) = there {
-                    shell.report(self.target, failure);
+                if let Err(failure) = on_target {
+                    io.report(self.target, failure);
                 }
                 Ok(None)
             }
         }
     }
 
-    fn report_different_keys(&self, shell: &mut ManagerIo, keys: &[Bytes]) {
-        shell.error(format!(
+    fn report_different_keys(&self, io: &mut ManagerIo, keys: &[Bytes]) {
+        io.error(format!(
             "*** Found {} key(s) in both source node and target node having different values.\n    \
              Source node: {}\n    Target node: {}\n    Keys(s):\n",
             keys.len(),
@@ -214,9 +214,9 @@ impl Migrate<'_> {
             self.target.address(),
         ));
         for key in keys {
-            shell.error(format!("    - {}\n", String::from_utf8_lossy(key)));
+            io.error(format!("    - {}\n", String::from_utf8_lossy(key)));
         }
-        shell.error(
+        io.error(
             "Please fix the above key(s) manually and try again or relaunch the command \nwith \
              --cluster-replace option to force key overriding.\n",
         );

@@ -94,7 +94,7 @@ impl ManagerProcess {
         command.args.get(1..).filter(|_| command.name == "call")
     }
 
-    /// Runs the whole command again from its start. The tape supplies the replies that have arrived so far, and the run
+    /// Runs the whole command again from its start. The log supplies the replies that have arrived so far, and the run
     /// stops at the first request that has none. The command can therefore be written as sequential code.
     fn advance(&mut self) -> CliStep {
         let ManagerProcess { job, replay_log } = self;

@@ -48,32 +48,32 @@ impl MoveStyle {
 
 /// Moves a slot. On failure it returns the error of the failed step, if there is one.
 pub fn move_slot(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
-    what: Move,
-    how: MoveStyle,
+    slot_move: Move,
+    style: MoveStyle,
 ) -> Flow<Result<(), Failure>> {
-    shell.run_cached(|shell| {
-        let (source, target) = (&cluster.nodes[what.source], &cluster.nodes[what.target]);
-        let slot = what.slot;
-        if how.prints_line {
+    io.run_cached(|io| {
+        let (source, target) = (&cluster.nodes[slot_move.source], &cluster.nodes[slot_move.target]);
+        let slot = slot_move.slot;
+        if style.prints_line {
             let (from, to) = (source.address(), target.address());
-            shell.message(format!("Moving slot {slot} from {from} to {to}: "));
+            io.message(format!("Moving slot {slot} from {from} to {to}: "));
         }
-        if !how.cold {
+        if !style.cold {
             let states = [(target, "importing", source), (source, "migrating", target)];
             for (node, state, other) in states {
-                if let Err(failure) = set_slot(shell, node, slot, state, other, how)? {
+                if let Err(failure) = set_slot(io, node, slot, state, other, style)? {
                     return Ok(Err(failure));
                 }
             }
         }
-        let migrated = migrate_keys(shell, cluster, what, how.prints_dots)?;
-        if how.prints_line {
-            shell.plain("\n");
+        let migrated = migrate_keys(io, cluster, slot_move, style.prints_dots)?;
+        if style.prints_line {
+            io.plain("\n");
         }
         match migrated {
-            Ok(()) if !how.cold => announce_owner(shell, cluster, what, how),
+            Ok(()) if !style.cold => announce_owner(io, cluster, slot_move, style),
             done => Ok(done),
         }
     })
@@ -81,30 +81,30 @@ pub fn move_slot(
 
 /// Sends `SETSLOT NODE` to the target, the source, and then all other masters.
 fn announce_owner(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
-    what: Move,
-    how: MoveStyle,
+    slot_move: Move,
+    style: MoveStyle,
 ) -> Flow<Result<(), Failure>> {
-    let target = &cluster.nodes[what.target];
-    if let Err(failure) = set_slot(shell, target, what.slot, "node", target, how)? {
+    let target = &cluster.nodes[slot_move.target];
+    if let Err(failure) = set_slot(io, target, slot_move.slot, "node", target, style)? {
         return Ok(Err(failure));
     }
-    let source = &cluster.nodes[what.source];
-    let is_replicated = shell.replay_log.profile().rules().replicated_setslot;
+    let source = &cluster.nodes[slot_move.source];
+    let is_replicated = io.replay_log.profile().rules().replicated_setslot;
     let is_ignored = |error: &str| {
         error.starts_with(ONLY_WITH_MASTERS)
             || is_replicated && WHILE_REPLICATING.iter().any(|code| error.starts_with(code))
     };
-    match set_slot(shell, source, what.slot, "node", target, how)? {
+    match set_slot(io, source, slot_move.slot, "node", target, style)? {
         Ok(()) => {}
-        Err(_) if how.prints_errors => {}
+        Err(_) if style.prints_errors => {}
         Err(Some(error)) if is_ignored(&error) => {}
         Err(failure) => return Ok(Err(failure)),
     }
-    for other in cluster.masters().filter(|node| ![what.source, what.target].contains(node)) {
-        let told = set_slot(shell, &cluster.nodes[other], what.slot, "node", target, how)?;
-        if let Err(failure) = told {
+    for other in cluster.masters().filter(|node| ![slot_move.source, slot_move.target].contains(node)) {
+        let result = set_slot(io, &cluster.nodes[other], slot_move.slot, "node", target, style)?;
+        if let Err(failure) = result {
             return Ok(Err(failure));
         }
     }
@@ -112,18 +112,18 @@ fn announce_owner(
 }
 
 fn set_slot(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     node: &ManagedNode,
     slot: Slot,
     state: &str,
     other: &ManagedNode,
-    how: MoveStyle,
+    style: MoveStyle,
 ) -> Flow<Result<(), Failure>> {
     let command = format!("CLUSTER SETSLOT {slot} {state} {}", other.id);
-    match shell.call(node, command.as_str())? {
+    match io.call(node, command.as_str())? {
         Ok(_) => Ok(Ok(())),
-        Err(failure) if how.prints_errors => {
-            shell.report(node, failure);
+        Err(failure) if style.prints_errors => {
+            io.report(node, failure);
             Ok(Err(None))
         }
         Err(failure) => {
@@ -134,8 +134,8 @@ fn set_slot(
 
 impl ManagedCluster {
     /// Records a moved slot. `slot_count` keeps the value that was loaded.
-    pub fn record_move(&mut self, what: Move) {
-        Arc::make_mut(&mut self.nodes[what.source].slots).remove(what.slot);
-        Arc::make_mut(&mut self.nodes[what.target].slots).insert(what.slot);
+    pub fn record_move(&mut self, slot_move: Move) {
+        Arc::make_mut(&mut self.nodes[slot_move.source].slots).remove(slot_move.slot);
+        Arc::make_mut(&mut self.nodes[slot_move.target].slots).insert(slot_move.slot);
     }
 }

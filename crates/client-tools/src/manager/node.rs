@@ -82,9 +82,9 @@ impl ManagedNode {
         self.bus_port = i32::from(line.address.bus_port);
         self.slot_count = u32::from(line.slots.len());
         self.slots = Arc::new(line.slots.clone());
-        let open = |way| {
-            let ours = line.open_slots.iter().filter(move |open| open.direction == way);
-            ours.map(|open| (open.slot, open.peer)).collect()
+        let open = |wanted| {
+            let matching = line.open_slots.iter().filter(move |open| open.direction == wanted);
+            matching.map(|open| (open.slot, open.peer)).collect()
         };
         self.migrating = open(SlotDirection::Migrating);
         self.importing = open(SlotDirection::Importing);

@@ -30,11 +30,11 @@ impl PrintLevel {
 }
 
 /// Prints `text` to standard output, coloured if `colour`.
-pub fn log(tape: &mut ReplayLog, colour: bool, level: PrintLevel, text: impl AsRef<str>) {
-    let text = tape.reword(text.as_ref());
+pub fn log(replay_log: &mut ReplayLog, colour: bool, level: PrintLevel, text: impl AsRef<str>) {
+    let text = replay_log.reword(text.as_ref());
     if colour {
-        tape.print_stdout(format!("\x1b[{}{text}\x1b[0m", level.colour()))
+        replay_log.print_stdout(format!("\x1b[{}{text}\x1b[0m", level.colour()))
     } else {
-        tape.print_stdout(text)
+        replay_log.print_stdout(text)
     }
 }

@@ -27,14 +27,14 @@ impl Process {
     pub fn of_version(profile: Profile, argv: &[String], env: CliEnv) -> Process {
         let is_atomic =
             |word: &String| word == super::atomic::OPTION && profile.rules().cli_atomic_migration;
-        let others: Vec<String> = argv.iter().filter(|word| !is_atomic(word)).cloned().collect();
-        let mut process = match parse(&others) {
+        let other_args: Vec<String> = argv.iter().filter(|word| !is_atomic(word)).cloned().collect();
+        let mut process = match parse(&other_args) {
             Ok(mut options) if options.cluster.is_some() => {
-                options.cluster_options.use_atomic_slot_migration = others.len() != argv.len();
+                options.cluster_options.use_atomic_slot_migration = other_args.len() != argv.len();
                 Process::Manager(manager::with_options(options, env))
             }
             Ok(options) => Process::Session(CliSession::with_options(options, env)),
-            Err(ended) => Process::Session(CliSession::refused(ended)),
+            Err(early_exit) => Process::Session(CliSession::refused(early_exit)),
         };
         match &mut process {
             Process::Session(session) => session.set_profile(profile),

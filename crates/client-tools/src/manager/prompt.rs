@@ -21,14 +21,14 @@ pub struct Stdin {
 }
 
 impl Stdin {
-    /// Asks until there is an answer, of at most `most` bytes with its newline.
-    pub fn ask(&mut self, shell: &mut ManagerIo, question: &str, most: usize) -> Flow<String> {
+    /// Asks until there is an answer, of at most `max_bytes` bytes with its newline.
+    pub fn ask(&mut self, io: &mut ManagerIo, question: &str, max_bytes: usize) -> Flow<String> {
         loop {
-            shell.plain(question);
-            if let Some(mut line) = read(shell, most, false)?.map(Vec::from) {
+            io.plain(question);
+            if let Some(mut line) = read(io, max_bytes, false)?.map(Vec::from) {
                 // The last byte, usually the newline, is overwritten by C's string terminator.
                 if line.pop() != Some(b'\n') {
-                    self.skip_line(shell)?;
+                    self.skip_line(io)?;
                 }
                 let end = line.iter().position(|&byte| byte == 0).unwrap_or(line.len());
                 return Ok(String::from_utf8_lossy(&line[..end]).into_owned());
@@ -36,14 +36,14 @@ impl Stdin {
         }
     }
 
-    fn skip_line(&mut self, shell: &mut ManagerIo) -> Flow<()> {
+    fn skip_line(&mut self, io: &mut ManagerIo) -> Flow<()> {
         loop {
             if let Some(end) = self.buffer.iter().position(|&byte| byte == b'\n') {
                 self.buffer.drain(..=end);
                 return Ok(());
             }
             self.buffer.clear();
-            match read(shell, STDIO_BUFFER, false)? {
+            match read(io, STDIO_BUFFER, false)? {
                 Some(bytes) => self.buffer.extend_from_slice(&bytes),
                 None => return Ok(()),
             }
@@ -52,24 +52,24 @@ impl Stdin {
 }
 
 /// Whether the answer to a question starts with `yes`.
-pub fn is_yes(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
-    shell.plain(question);
-    read_yes(shell, false)
+pub fn is_yes(io: &mut ManagerIo, question: &str) -> Flow<bool> {
+    io.plain(question);
+    read_yes(io, false)
 }
 
 /// As [`is_yes`], with the suffix `(type 'yes' to accept):`.
-pub fn confirm(shell: &mut ManagerIo, question: &str) -> Flow<bool> {
-    shell.plain(&format!("{question} (type 'yes' to accept): "));
-    read_yes(shell, true)
+pub fn confirm(io: &mut ManagerIo, question: &str) -> Flow<bool> {
+    io.plain(&format!("{question} (type 'yes' to accept): "));
+    read_yes(io, true)
 }
 
-fn read_yes(shell: &mut ManagerIo, is_confirmation: bool) -> Flow<bool> {
+fn read_yes(io: &mut ManagerIo, is_confirmation: bool) -> Flow<bool> {
     // The fourth byte is read but not looked at.
-    Ok(read(shell, 4, is_confirmation)?.is_some_and(|bytes| bytes.starts_with(b"yes")))
+    Ok(read(io, 4, is_confirmation)?.is_some_and(|bytes| bytes.starts_with(b"yes")))
 }
 
-fn read(shell: &mut ManagerIo, max_bytes: usize, is_confirmation: bool) -> Flow<Option<Bytes>> {
-    match shell.replay_log.request(Request::ReadBytes { max_bytes, is_confirmation })? {
+fn read(io: &mut ManagerIo, max_bytes: usize, is_confirmation: bool) -> Flow<Option<Bytes>> {
+    match io.replay_log.request(Request::ReadBytes { max_bytes, is_confirmation })? {
         CliAnswer::Line(bytes) => Ok(bytes.filter(|bytes| !bytes.is_empty())),
         _ => Ok(None),
     }

@@ -16,18 +16,18 @@ use slotlab_common::primitives::order::Arrange;
 use std::sync::Arc;
 
 /// `--cluster rebalance`.
-pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
-    let (host, port) = shell.entry_address(shell.job.cluster_args())?;
-    let mut cluster = load_cluster(shell, &host, port)?;
-    let mut shares = participating_masters(shell, &cluster)?;
+pub fn command(io: &mut ManagerIo) -> Flow<i32> {
+    let (host, port) = io.entry_address(io.job.cluster_args())?;
+    let mut cluster = load_cluster(io, &host, port)?;
+    let mut shares = participating_masters(io, &cluster)?;
     let total_weight = shares.iter().map(|share| share.weight).sum();
-    if check(shell, &cluster, NodeListing::Hide)?.errors > 0 {
-        shell.error("*** Please fix your cluster problems before rebalancing\n");
+    if check(io, &cluster, NodeListing::Hide)?.errors > 0 {
+        io.error("*** Please fix your cluster problems before rebalancing\n");
         return Ok(1);
     }
-    let threshold = shell.job.options.cluster_options.threshold;
+    let threshold = io.job.options.cluster_options.threshold;
     if !compute_balances(&mut shares, total_weight, threshold) {
-        shell.warn(format!(
+        io.warn(format!(
             "*** No rebalancing needed! All nodes are within the {threshold:.2}% threshold.\n"
         ));
         return Ok(0);
@@ -35,31 +35,31 @@ pub fn command(shell: &mut ManagerIo) -> Flow<i32> {
     distribute_remainder(&mut shares);
     shares.arrange_by(|share| share.balance);
     let count = shares.len();
-    shell.info(format!(">>> Rebalancing across {count} nodes. Total weight = {total_weight:.2}\n"));
-    if shell.job.options.verbose {
+    io.info(format!(">>> Rebalancing across {count} nodes. Total weight = {total_weight:.2}\n"));
+    if io.job.options.verbose {
         for share in &shares {
             let address = cluster.nodes[share.node].address();
-            shell.plain(format!("{address} balance is {} slots\n", share.balance));
+            io.plain(format!("{address} balance is {} slots\n", share.balance));
         }
     }
-    apply_transfers(shell, &mut cluster, shares)?;
+    apply_transfers(io, &mut cluster, shares)?;
     Ok(0)
 }
 
 /// The masters that take part, with their weights.
-fn participating_masters(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Vec<SlotShare>> {
+fn participating_masters(io: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Vec<SlotShare>> {
     let mut weights = vec![1.0; cluster.nodes.len()];
-    let options = Arc::clone(&shell.job.options);
+    let options = Arc::clone(&io.job.options);
     for word in &options.cluster_options.weights {
         let Some((name, weight)) = word.split_once('=') else {
-            shell.error(format!("*** invalid input {word}\n"));
-            return shell.exit(1);
+            io.error(format!("*** invalid input {word}\n"));
+            return io.exit(1);
         };
         let prefix = name.to_ascii_lowercase();
         let node = cluster.nodes.iter().position(|node| node.id.to_string().starts_with(&prefix));
         let Some(node) = node else {
-            shell.error(format!("*** No such master node {name}\n"));
-            return shell.exit(1);
+            io.error(format!("*** No such master node {name}\n"));
+            return io.exit(1);
         };
         weights[node] = atof(weight) as f32;
     }
@@ -74,16 +74,16 @@ fn participating_masters(shell: &mut ManagerIo, cluster: &ManagedCluster) -> Flo
 
 /// Carries out the transfers.
 fn apply_transfers(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &mut ManagedCluster,
     shares: Vec<SlotShare>,
 ) -> Flow<()> {
     for (giver, taker, count) in transfers(shares) {
         // The procedure is replayed after every reply, so the new slots are remembered instead of each move.
-        [cluster.nodes[giver].slots, cluster.nodes[taker].slots] = shell.run_cached(|shell| {
-            let moves = transfer_slots(shell, cluster, giver, taker, count)?;
-            if !shell.job.options.cluster_options.simulate {
-                moves.iter().for_each(|&what| cluster.record_move(what));
+        [cluster.nodes[giver].slots, cluster.nodes[taker].slots] = io.run_cached(|io| {
+            let moves = transfer_slots(io, cluster, giver, taker, count)?;
+            if !io.job.options.cluster_options.simulate {
+                moves.iter().for_each(|&slot_move| cluster.record_move(slot_move));
             }
             Ok([giver, taker].map(|node| Arc::clone(&cluster.nodes[node].slots)))
         })?;
@@ -93,46 +93,46 @@ fn apply_transfers(
 
 /// Moves the source's lowest slots, printing `#` for each, and returns the moves.
 fn transfer_slots(
-    shell: &mut ManagerIo,
+    io: &mut ManagerIo,
     cluster: &ManagedCluster,
     source: usize,
     target: usize,
     count: i32,
 ) -> Flow<Arc<[Move]>> {
     let (from, to) = (cluster.nodes[source].address(), cluster.nodes[target].address());
-    shell.plain(format!("Moving {count} slots from {from} to {to}\n"));
-    let moves = shell.run_cached(|_| {
+    io.plain(format!("Moving {count} slots from {from} to {to}\n"));
+    let moves = io.run_cached(|_| {
         let slots = plan(cluster, &[source], count).into_iter();
         let moves = slots.map(|(slot, source): (Slot, usize)| Move { slot, source, target });
         Ok(moves.collect::<Arc<[Move]>>())
     })?;
     if i32::try_from(moves.len()) != Ok(count) {
-        shell.error("*** Assertion failed: Reshard table != number of slots");
-        return shell.exit(1);
+        io.error("*** Assertion failed: Reshard table != number of slots");
+        return io.exit(1);
     }
-    if shell.job.options.cluster_options.simulate {
-        shell.plain("#".repeat(moves.len()));
-    } else if shell.job.options.cluster_options.use_atomic_slot_migration {
+    if io.job.options.cluster_options.simulate {
+        io.plain("#".repeat(moves.len()));
+    } else if io.job.options.cluster_options.use_atomic_slot_migration {
         let (ends, slots) = (
             [&cluster.nodes[source], &cluster.nodes[target]],
-            moves.iter().map(|what| what.slot).collect(),
+            moves.iter().map(|slot_move| slot_move.slot).collect(),
         );
-        if let Err(failure) = super::atomic::move_slots(shell, ends, &slots, false)? {
-            shell.error(format!("*** clusterManagerMoveSlot: {}\n", failure.unwrap_or_default()));
-            return shell.exit(1);
+        if let Err(failure) = super::atomic::move_slots(io, ends, &slots, false)? {
+            io.error(format!("*** clusterManagerMoveSlot: {}\n", failure.unwrap_or_default()));
+            return io.exit(1);
         }
     } else {
-        shell.for_each_cached(&moves, |shell, &what| {
-            if let Err(failure) = move_slot(shell, cluster, what, MoveStyle::REBALANCE)? {
+        io.for_each_cached(&moves, |io, &slot_move| {
+            if let Err(failure) = move_slot(io, cluster, slot_move, MoveStyle::REBALANCE)? {
                 // C's `printf` prints a null string this way.
                 let error = failure.unwrap_or_else(|| "(null)".to_owned());
-                shell.error(format!("*** clusterManagerMoveSlot: {error}\n"));
-                return shell.exit(1);
+                io.error(format!("*** clusterManagerMoveSlot: {error}\n"));
+                return io.exit(1);
             }
-            shell.plain("#");
+            io.plain("#");
             Ok(Some(()))
         })?;
     }
-    shell.plain("\n");
+    io.plain("\n");
     Ok(moves)
 }

@@ -13,20 +13,20 @@ pub fn plan(cluster: &ManagedCluster, sources: &[usize], wanted: i32) -> Vec<(Sl
     let total: u32 = sources.iter().map(|&source| count(source)).sum();
     let mut sorted = sources.to_vec();
     sorted.arrange_by(|&source| std::cmp::Reverse(count(source)));
-    let most = usize::try_from(wanted).unwrap_or(0);
+    let max_moves = usize::try_from(wanted).unwrap_or(0);
     let mut moves = Vec::new();
-    for (place, &source) in sorted.iter().enumerate() {
-        let share = share(wanted, total, count(source), place == 0).min(most - moves.len());
+    for (rank, &source) in sorted.iter().enumerate() {
+        let share = share(wanted, total, count(source), rank == 0).min(max_moves - moves.len());
         let slots = cluster.nodes[source].slots.iter().take(share);
         moves.extend(slots.map(|slot| (slot, source)));
     }
     moves
 }
 
-fn share(wanted: i32, total: u32, count: u32, first: bool) -> usize {
+fn share(wanted: i32, total: u32, count: u32, rounds_up: bool) -> usize {
     let share = wanted as f32 / total as f32 * count as f32;
     // With no slots at all the share is NaN, which C casts to a negative number. Here it becomes 0.
-    (if first { share.ceil() } else { share.floor() }) as usize
+    (if rounds_up { share.ceil() } else { share.floor() }) as usize
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ pub struct ManagerIo<'a> {
     pub replay_log: &'a mut ReplayLog,
 }
 
-/// The number of items whose results are cached as one tape entry.
+/// The number of items whose results are cached as one entry of the replay log.
 const BATCH: usize = 64;
 
 /// The failure of a command: the node's error, or `None` if the connection broke.
@@ -90,12 +90,12 @@ impl ManagerIo<'_> {
         if let Some(result) = self.replay_log.skip() {
             return Ok(result);
         }
-        let began = self.replay_log.begin();
+        let mark = self.replay_log.begin();
         let result = part(self)?;
-        self.replay_log.finish(began, result.clone());
+        self.replay_log.finish(mark, result.clone());
         Ok(result)
     }
-    /// Runs `act` on each item in order, caching as `once` does. Stops at the first `None` and returns the results so
+    /// Runs `act` on each item in order, cached as by `run_cached`. Stops at the first `None` and returns the results so
     /// far.
     pub fn for_each_cached<T, R: Clone + Send + Sync + 'static>(
         &mut self,
@@ -104,8 +104,8 @@ impl ManagerIo<'_> {
     ) -> Flow<Vec<R>> {
         let mut results = Vec::new();
         for batch in items.chunks(BATCH) {
-            let done: Arc<[R]> = self.run_cached(|shell| {
-                let results = batch.iter().map(|item| shell.run_cached(|shell| act(shell, item)));
+            let done: Arc<[R]> = self.run_cached(|io| {
+                let results = batch.iter().map(|item| io.run_cached(|io| act(io, item)));
                 results.map_while(Result::transpose).collect()
             })?;
             results.extend(done.iter().cloned());

@@ -118,7 +118,7 @@ impl Dict {
         let entry = self.entries.len();
         self.entries.push(Entry { key, hash, next: None });
         let table = match &mut self.rehash {
-            Some(growth) => &mut growth.table,
+            Some(ongoing) => &mut ongoing.table,
             None => &mut self.table,
         };
         table.push(&mut self.entries, entry);
@@ -135,14 +135,14 @@ impl Dict {
         std::iter::successors(head.map(entry), move |e| e.next.map(entry))
     }
     fn len(&self) -> usize {
-        self.table.used + self.rehash.as_ref().map_or(0, |growth| growth.table.used)
+        self.table.used + self.rehash.as_ref().map_or(0, |ongoing| ongoing.table.used)
     }
     fn contains(&self, key: usize, hash: u64) -> bool {
         let in_table = |table: &Table| {
             let head = table.bucket(hash).and_then(|bucket| table.heads[bucket]);
             self.chain(head).any(|entry| entry.key == key)
         };
-        in_table(&self.table) || self.rehash.as_ref().is_some_and(|growth| in_table(&growth.table))
+        in_table(&self.table) || self.rehash.as_ref().is_some_and(|ongoing| in_table(&ongoing.table))
     }
     fn expand_if_needed(&mut self) {
         if self.rehash.is_some() {
@@ -158,22 +158,22 @@ impl Dict {
     }
     /// Moves one bucket to the larger table, if there is one.
     fn step(&mut self) {
-        let Some(growth) = &mut self.rehash else { return };
+        let Some(ongoing) = &mut self.rehash else { return };
         let mut empty_visits = EMPTY_VISITS;
-        while self.table.heads[growth.next].is_none() {
-            growth.next += 1;
+        while self.table.heads[ongoing.next].is_none() {
+            ongoing.next += 1;
             empty_visits -= 1;
             if empty_visits == 0 {
                 return;
             }
         }
-        let mut next = self.table.heads[growth.next].take();
+        let mut next = self.table.heads[ongoing.next].take();
         while let Some(entry) = next {
             next = self.entries[entry].next;
             self.table.used -= 1;
-            growth.table.push(&mut self.entries, entry);
+            ongoing.table.push(&mut self.entries, entry);
         }
-        growth.next += 1;
+        ongoing.next += 1;
         if self.table.used == 0
             && let Some(grown) = self.rehash.take()
         {

@@ -62,14 +62,14 @@ impl AddressMap {
             notes.push(PasteNote::new(0, "paste-long-names", []));
         }
         if addresses.iter().all(|text| is_loopback(text)) {
-            let is_usual = addresses.iter().all(|text| is_local(text));
-            let home = |text: &str| match text.parse() {
-                _ if is_usual => MachineAddress::Loopback,
+            let are_all_local = addresses.iter().all(|text| is_local(text));
+            let machine = |text: &str| match text.parse() {
+                _ if are_all_local => MachineAddress::Loopback,
                 Ok(ip) if !is_local(text) => MachineAddress::Bound(ip),
                 _ => MachineAddress::Bound(Ipv4Addr::LOCALHOST),
             };
             let by_listed_host =
-                addresses.iter().map(|text| ((*text).to_owned(), home(text))).gather();
+                addresses.iter().map(|text| ((*text).to_owned(), machine(text))).gather();
             return AddressMap { subnets: Vec::new(), by_listed_host, bus_ports };
         }
         let parsed = addresses.iter().filter_map(|text| text.parse().ok());
@@ -81,26 +81,26 @@ impl AddressMap {
         let is_fixed = |ip: &Ipv4Addr| fixed.binary_search(ip).is_ok();
         let mut free =
             (first.base.to_bits() + 10..).map(Ipv4Addr::from_bits).filter(|ip| !is_fixed(ip));
-        let (mut by_listed_host, mut moved) = (BTreeMap::new(), Vec::new());
+        let (mut by_listed_host, mut replacements) = (BTreeMap::new(), Vec::new());
         for text in addresses {
-            let home = match text.parse::<Ipv4Addr>() {
+            let machine = match text.parse::<Ipv4Addr>() {
                 Ok(ip) if is_fixed(&ip) => MachineAddress::Ip(ip),
                 Err(_) if is_name(text) && !is_long_name(text) && !is_local(text) => {
                     MachineAddress::Name(text.to_owned())
                 }
                 _ => {
                     let ip = free.next().unwrap_or(first.base);
-                    moved.extend(
+                    replacements.extend(
                         (!is_long_name(text)).then(|| format!("{} → {ip}", listed_host(text))),
                     );
                     subnets.extend(subnets.is_empty().then_some(first));
                     MachineAddress::Ip(ip)
                 }
             };
-            by_listed_host.insert(text.to_owned(), home);
+            by_listed_host.insert(text.to_owned(), machine);
         }
-        if !moved.is_empty() {
-            notes.push(PasteNote::new(0, "paste-moved", [("names", list(moved))]));
+        if !replacements.is_empty() {
+            notes.push(PasteNote::new(0, "paste-moved", [("names", list(replacements))]));
         }
         AddressMap { subnets, by_listed_host, bus_ports }
     }
@@ -183,7 +183,7 @@ fn is_usable_address(ip: &Ipv4Addr) -> bool {
 /// total.
 fn subnet(fixed: &[Ipv4Addr], count: usize) -> Subnet {
     let (first, last) = (fixed[0].to_bits(), fixed[fixed.len() - 1].to_bits());
-    let common = (first ^ last).leading_zeros().min(24) as u8;
+    let common_bits = (first ^ last).leading_zeros().min(24) as u8;
     let fits = |bits: &u8| {
         let mask = u32::MAX << (32 - u32::from(*bits));
         let (base, end) = (first & mask, first | !mask);
@@ -192,7 +192,7 @@ fn subnet(fixed: &[Ipv4Addr], count: usize) -> Subnet {
             && (count == fixed.len() || count + 10 < !mask as usize)
     };
     let base = |bits: u8| Ipv4Addr::from_bits(first & u32::MAX << (32 - u32::from(bits)));
-    if let Some(bits) = (MIN_PREFIX_LEN..=common).rev().find(fits) {
+    if let Some(bits) = (MIN_PREFIX_LEN..=common_bits).rev().find(fits) {
         return Subnet { base: base(bits), bits, gateway: None };
     }
     // A node has an address such as 10.0.0.1. The gateway moves far off, so the next addresses stay free for new nodes.
@@ -203,8 +203,8 @@ fn subnet(fixed: &[Ipv4Addr], count: usize) -> Subnet {
 
 /// Whether it can be a host's name, and be written into a file as it is.
 pub(super) fn is_name(text: &str) -> bool {
-    let fine = |letter: char| letter.is_ascii_alphanumeric() || "-._".contains(letter);
-    text.starts_with(|letter: char| letter.is_ascii_alphabetic()) && text.chars().all(fine)
+    let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-._".contains(letter);
+    text.starts_with(|letter: char| letter.is_ascii_alphabetic()) && text.chars().all(is_allowed)
 }
 
 /// A unique display name for each node: its port, else its IP address, else both, with an ID prefix as a last resort.
@@ -217,19 +217,19 @@ pub(super) fn names(pasted: &ParsedPaste) -> BTreeMap<NodeId, String> {
             *known = node;
         }
     }
-    let by = |name: &dyn Fn(&NodeLine) -> String| -> Option<BTreeMap<NodeId, String>> {
-        let named: BTreeMap<_, _> = nodes.iter().map(|(id, node)| (*id, name(node))).gather();
-        let different: BTreeSet<&String> = named.values().gather();
-        (different.len() == named.len()).then_some(named)
+    let unique_names = |name: &dyn Fn(&NodeLine) -> String| -> Option<BTreeMap<NodeId, String>> {
+        let name_by_id: BTreeMap<_, _> = nodes.iter().map(|(id, node)| (*id, name(node))).gather();
+        let distinct: BTreeSet<&String> = name_by_id.values().gather();
+        (distinct.len() == name_by_id.len()).then_some(name_by_id)
     };
-    let at = |node: &NodeLine| format!("{}:{}", node.address.ip, node.address.port);
-    by(&|node| node.address.port.to_string())
-        .or_else(|| by(&|node| node.address.ip.clone()))
-        .or_else(|| by(&at))
+    let address_of = |node: &NodeLine| format!("{}:{}", node.address.ip, node.address.port);
+    unique_names(&|node| node.address.port.to_string())
+        .or_else(|| unique_names(&|node| node.address.ip.clone()))
+        .or_else(|| unique_names(&address_of))
         .unwrap_or_else(|| {
             nodes
                 .iter()
-                .map(|(id, node)| (*id, format!("{} ({})", at(node), &id.to_string()[..8])))
+                .map(|(id, node)| (*id, format!("{} ({})", address_of(node), &id.to_string()[..8])))
                 .gather()
         })
 }

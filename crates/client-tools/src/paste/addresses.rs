@@ -28,12 +28,12 @@ fn lines(pasted: &mut ParsedPaste) -> impl Iterator<Item = &mut NodeLine> {
 
 /// A node's own line may have no address or an old one, and `--cluster check` repeats the one that was typed.
 fn prefer_addresses_from_peers(pasted: &mut ParsedPaste) {
-    let is_own = |node: &NodeLine| node.flags.has(Flags::MYSELF) || is_local(&node.address.ip);
-    let reached = lines(pasted).filter(|node| node.connected && !is_own(node));
-    let reached: BTreeMap<NodeId, String> =
-        reached.map(|it| (it.id, it.address.ip.clone())).gather();
-    for node in lines(pasted).filter(|node| is_own(node) && node.address.port != 0) {
-        if let Some(ip) = reached.get(&node.id) {
+    let is_self_reported = |node: &NodeLine| node.flags.has(Flags::MYSELF) || is_local(&node.address.ip);
+    let peer_ips = lines(pasted).filter(|node| node.connected && !is_self_reported(node));
+    let peer_ips: BTreeMap<NodeId, String> =
+        peer_ips.map(|it| (it.id, it.address.ip.clone())).gather();
+    for node in lines(pasted).filter(|node| is_self_reported(node) && node.address.port != 0) {
+        if let Some(ip) = peer_ips.get(&node.id) {
             node.address.ip.clone_from(ip);
         }
     }
@@ -54,13 +54,13 @@ fn separate_unjoined(pasted: &mut ParsedPaste) {
 /// Updates the address of each node that answered at a new IP address while all its peers flag it as failing. Returns
 /// those nodes.
 fn follow_moved(listing: &Listing, pasted: &mut ParsedPaste) -> Vec<NodeId> {
-    let mut is_missed: BTreeMap<NodeId, bool> = BTreeMap::new();
+    let mut is_flagged_by_all: BTreeMap<NodeId, bool> = BTreeMap::new();
     for node in lines(pasted).filter(|node| !node.flags.has(Flags::MYSELF)) {
-        *is_missed.entry(node.id).or_insert(true) &= node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+        *is_flagged_by_all.entry(node.id).or_insert(true) &= node.flags.has(Flags::FAIL.with(Flags::PFAIL));
     }
     let is_ip = |host: &str| host.parse::<Ipv4Addr>().is_ok() && !is_local(host);
     let mut moved = Vec::new();
-    for node in lines(pasted).filter(|node| is_missed.get(&node.id) == Some(&true)) {
+    for node in lines(pasted).filter(|node| is_flagged_by_all.get(&node.id) == Some(&true)) {
         let Some(origin) = listing.view_origins.get(&node.id) else { continue };
         let host = origin.host.as_ref().or_else(|| Some(&listing.pod_of(node)?.ip));
         if let Some(ip) =
@@ -80,9 +80,9 @@ fn place_masters_without_address(pasted: &mut ParsedPaste) {
     let Some(port) = lines(pasted).map(|node| node.address.port).find(|port| *port != 0) else {
         return;
     };
-    let placed: BTreeSet<NodeId> =
+    let with_address: BTreeSet<NodeId> =
         lines(pasted).filter(|it| !it.flags.has(Flags::NOADDR)).map(|it| it.id).gather();
-    for node in lines(pasted).filter(|it| !placed.contains(&it.id) && !it.slots.is_empty()) {
+    for node in lines(pasted).filter(|it| !with_address.contains(&it.id) && !it.slots.is_empty()) {
         node.address = super::address(&placeholder(UNKNOWN, node.id), port);
         if is_only_view && !node.flags.has(Flags::FAIL.with(Flags::PFAIL)) {
             node.flags.remove(Flags::NOADDR);

@@ -19,9 +19,9 @@ pub(super) fn attribute<'a>(
 ) -> Vec<AttributedReply<'a>> {
     let pods: Vec<Option<&str>> =
         members.iter().map(|it| Some(listing.pod_of(it.line)?.name.as_str())).collect();
-    let one =
+    let attribute_one =
         |reply| AttributedReply { reply, members: candidates(listing, members, &pods, reply) };
-    listing.replies.iter().map(one).collect()
+    listing.replies.iter().map(attribute_one).collect()
 }
 
 /// The members that may have given a reply. Each clue narrows the set unless no member fits it, as with a forwarded
@@ -89,7 +89,7 @@ pub(super) fn closest<'a, 'b>(
     replies: &[&'a AttributedReply<'b>],
     member: usize,
 ) -> Vec<&'a AttributedReply<'b>> {
-    let own = || replies.iter().copied().filter(|it| it.members.binary_search(&member).is_ok());
-    let fewest = own().map(|it| it.members.len()).min();
-    own().filter(|it| Some(it.members.len()) == fewest).collect()
+    let possible_replies = || replies.iter().copied().filter(|it| it.members.binary_search(&member).is_ok());
+    let fewest = possible_replies().map(|it| it.members.len()).min();
+    possible_replies().filter(|it| Some(it.members.len()) == fewest).collect()
 }

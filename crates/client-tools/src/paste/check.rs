@@ -43,31 +43,31 @@ const OTHER_LINES: [&str; 16] = [
 pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
     let words = words::of(text);
     let mut view = PastedView::new(PasteSource::Check, 0);
-    let mut places: BTreeMap<NodeId, usize> = BTreeMap::new();
+    let mut index_by_id: BTreeMap<NodeId, usize> = BTreeMap::new();
     let mut ids = Ids::default();
     for entry in words.windows(3).filter(|it| role(it[0].text).is_some()) {
         ids.declare(entry[1].text, entry[2].text);
     }
-    let (mut last, mut used) = (None, BTreeSet::new());
+    let (mut last_node_ix, mut used_lines) = (None, BTreeSet::new());
     for at in 0..words.len() {
         if let Some(flags) = role(words[at].text) {
             // Do not attach the details of an unreadable entry to the previous node.
-            last = None;
+            last_node_ix = None;
             let Some(node) = entry(flags, &words[at..], &ids, at) else { continue };
-            used.extend(words[at..at + 3].iter().map(|word| word.line));
+            used_lines.extend(words[at..at + 3].iter().map(|word| word.line));
             if view.topology.nodes.is_empty() {
                 view.line = words[at].line;
             }
             let next = view.topology.nodes.len();
-            let place = *places.entry(node.id).or_insert(next);
-            match view.topology.nodes.get_mut(place) {
+            let node_ix = *index_by_id.entry(node.id).or_insert(next);
+            match view.topology.nodes.get_mut(node_ix) {
                 Some(known) => *known = node,
                 None if next < MAX_NODES => view.topology.nodes.push(node),
                 None => break,
             }
-            last = Some(place);
-        } else if let Some(node) = last.and_then(|place| view.topology.nodes.get_mut(place)) {
-            used.extend(detail(node, &words[at..], &ids).and(Some(words[at].line)));
+            last_node_ix = Some(node_ix);
+        } else if let Some(node) = last_node_ix.and_then(|node_ix| view.topology.nodes.get_mut(node_ix)) {
+            used_lines.extend(detail(node, &words[at..], &ids).and(Some(words[at].line)));
         }
     }
     if view.topology.nodes.is_empty() {
@@ -78,7 +78,7 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
         let is_progress = line.trim() == ".";
         !has_entry && (is_progress || OTHER_LINES.iter().any(|part| line.contains(part)))
     };
-    notes.extend(note::skipped(text, |number, line| used.contains(&number) || is_known(line)));
+    notes.extend(note::skipped(text, |number, line| used_lines.contains(&number) || is_known(line)));
     notes.extend(note::about_lines(note::BROKEN, truncated_lines(&words, ids.note().is_none())));
     notes.extend(ids.note());
     open_slots(&words, &mut view, notes);
@@ -143,14 +143,14 @@ fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<P
             ("has", "slots", "in", "importing") => 1,
             _ => continue,
         };
-        let at_home =
+        let has_address =
             |line: &NodeLine| format!("{}:{}", line.address.ip, line.address.port) == node;
-        let Some(place) = view.topology.nodes.iter().position(at_home) else { continue };
+        let Some(node_ix) = view.topology.nodes.iter().position(has_address) else { continue };
         let same_line = words[at + 1..].iter().take_while(|next| next.line == words[at + 1].line);
         for run in same_line.flat_map(|next| next.text.split(',')) {
             let bare = run.trim_matches(['(', ')', '.', '[', ']']);
             if let Some((slot, _)) = words::parse_slot_range(bare) {
-                open.entry(slot).or_default()[direction] = Some(place);
+                open.entry(slot).or_default()[direction] = Some(node_ix);
             }
         }
     }
@@ -161,9 +161,9 @@ fn open_slots(words: &[PastedWord<'_>], view: &mut PastedView, notes: &mut Vec<P
     }
     for (slot, ends) in open {
         let [Some(from), Some(to)] = ends else { continue };
-        let ids = [from, to].map(|place| view.topology.nodes[place].id);
-        let mut add = |place: usize, direction, peer| {
-            view.topology.nodes[place].open_slots.push(OpenSlot { slot, direction, peer });
+        let ids = [from, to].map(|node_ix| view.topology.nodes[node_ix].id);
+        let mut add = |node_ix: usize, direction, peer| {
+            view.topology.nodes[node_ix].open_slots.push(OpenSlot { slot, direction, peer });
         };
         add(from, SlotDirection::Migrating, ids[1]);
         add(to, SlotDirection::Importing, ids[0]);

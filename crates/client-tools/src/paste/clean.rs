@@ -10,14 +10,14 @@ fn is_invisible(letter: char) -> bool {
 
 pub(super) fn clean(text: &str) -> String {
     let has_newlines = text.contains('\n');
-    let plain = |letter| match letter {
+    let to_ascii = |letter| match letter {
         '\r' if !has_newlines => '\n',
         '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{3000}' => ' ',
         '\u{2010}'..='\u{2015}' | '\u{2212}' => '-',
         '\u{201c}' | '\u{201d}' => '"',
         other => other,
     };
-    let text: String = text.chars().filter(|letter| !is_invisible(*letter)).map(plain).collect();
+    let text: String = text.chars().filter(|letter| !is_invisible(*letter)).map(to_ascii).collect();
     let tags = ["<b>", "</b>", "<strong>", "</strong>"];
     let text = tags.iter().fold(text, |text, tag| text.replace(tag, ""));
     without_emphasis(&without_colours(&text))

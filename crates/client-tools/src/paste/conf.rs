@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// gossip corrects it.
 const CLOSED_PORT: u16 = 1;
 
-/// The `nodes.conf` of one node. `is_resolved` means that `view` is another node's, so open slots are inferred from the
+/// The `nodes.conf` of one node. `is_borrowed` means that `view` is another node's, so open slots are inferred from the
 /// peers at their other end.
 ///
 /// Only one node should have `keeps_suspicions`, because `fail?` flags are a node's own opinion; the others time out by
@@ -19,7 +19,7 @@ const CLOSED_PORT: u16 = 1;
 /// come a minute later.
 pub(super) fn node_conf(
     view: &PastedView,
-    is_told: bool,
+    is_borrowed: bool,
     keeps_suspicions: bool,
     line: &NodeLine,
     unreachable: &[NodeId],
@@ -43,19 +43,19 @@ pub(super) fn node_conf(
     let mirrored: Vec<OpenSlot> =
         view.topology.nodes.iter().flat_map(|node| mirrored_open_slots(node, me)).collect();
     if let Some(node) = nodes.iter_mut().find(|node| node.id == me) {
-        let told = view.topology.node(me).map(|node| node.open_slots.clone());
-        node.open_slots = told.unwrap_or_default();
+        let listed_slots = view.topology.node(me).map(|node| node.open_slots.clone());
+        node.open_slots = listed_slots.unwrap_or_default();
         node.flags.insert(Flags::MYSELF);
         node.flags.remove(Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR));
-        if is_told && node.open_slots.is_empty() {
+        if is_borrowed && node.open_slots.is_empty() {
             node.open_slots.clone_from(&mirrored);
         }
     } else {
         // Redis always lists itself, so add the node if the view lacks it.
         nodes.push(NodeLine { flags: line.flags.with(Flags::MYSELF), ..line.clone() });
     }
-    let voted = view.last_vote_epoch.filter(|_| !is_told).unwrap_or_default();
-    format_conf(view, nodes, voted)
+    let last_vote_epoch = view.last_vote_epoch.filter(|_| !is_borrowed).unwrap_or_default();
+    format_conf(view, nodes, last_vote_epoch)
 }
 
 /// A `nodes.conf` that all nodes with this view share. No node is `myself` in it ([`for_node`]).
@@ -101,10 +101,10 @@ fn peer_lines(
     nodes
 }
 
-fn format_conf(view: &PastedView, nodes: Vec<NodeLine>, voted: Epoch) -> String {
+fn format_conf(view: &PastedView, nodes: Vec<NodeLine>, last_vote_epoch: Epoch) -> String {
     let highest = nodes.iter().map(|node| node.config_epoch).max().unwrap_or_default();
     let current = view.current_epoch.unwrap_or_default().max(highest);
-    format!("{}vars currentEpoch {current} lastVoteEpoch {voted}\n", Topology { nodes })
+    format!("{}vars currentEpoch {current} lastVoteEpoch {last_vote_epoch}\n", Topology { nodes })
 }
 
 /// The open slots of `node` with the peer `end`, as that peer sees them.

@@ -54,6 +54,7 @@ pub(super) fn unquoted(line: &str) -> Option<(&str, &str)> {
     Some(line.split_once(' ').unwrap_or((line, ""))).filter(|it| is_possible(it.0))
 }
 
+/// Whether the name is a known directive that cannot be a field of `CLUSTER SHARDS`.
 fn is_certain(name: &str) -> bool {
     known(name).is_some() && !SHARD_FIELDS.contains(&name)
 }
@@ -62,11 +63,11 @@ fn is_certain(name: &str) -> bool {
 pub(super) fn reply(lines: &[&str], was_asked: bool) -> Option<(Vec<Pair>, usize)> {
     let (mut pairs, mut len, mut is_reply) = (Vec::new(), 0, false);
     while (is_reply || pairs.len() < MAX_UNKNOWN)
-        && let Some((more, taken)) = entry(&lines[len..])
+        && let Some((more, line_count)) = entry(&lines[len..])
     {
         is_reply |= more.iter().any(|it| is_certain(&it.0) || was_asked && known(&it.0).is_some());
         pairs.extend(more);
-        len += taken;
+        len += line_count;
     }
     is_reply.then_some((pairs, len))
 }

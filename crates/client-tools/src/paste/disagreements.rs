@@ -37,17 +37,17 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
             None => format!("#{}", view.line),
         })
         .collect();
-    let known: Vec<BTreeMap<NodeId, &NodeLine>> = views
+    let nodes_by_view: Vec<BTreeMap<NodeId, &NodeLine>> = views
         .iter()
         .map(|view| view.topology.nodes.iter().map(|node| (node.id, node)).gather())
         .collect();
     let mut notes = Vec::new();
-    let all: BTreeSet<NodeId> = known.iter().flat_map(|view| view.keys().copied()).gather();
+    let all: BTreeSet<NodeId> = nodes_by_view.iter().flat_map(|view| view.keys().copied()).gather();
     for id in all {
-        let mut compare = |sentence: &'static str, says: &dyn Fn(&NodeLine) -> Option<String>| {
-            let said = known.iter().map(|view| view.get(&id).and_then(|node| says(node)));
-            if let Some(sides) = group_by_value(&reporters, said) {
-                notes.push(PasteNote::new(0, sentence, [("node", name(&id)), ("sides", sides)]));
+        let mut compare = |message_id: &'static str, value_of: &dyn Fn(&NodeLine) -> Option<String>| {
+            let values = nodes_by_view.iter().map(|view| view.get(&id).and_then(|node| value_of(node)));
+            if let Some(sides) = group_by_value(&reporters, values) {
+                notes.push(PasteNote::new(0, message_id, [("node", name(&id)), ("sides", sides)]));
             }
         };
         compare("conflict-role", &|node| {
@@ -58,16 +58,16 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
         compare("conflict-state", &|node| {
             let failed = [(Flags::FAIL, "fail"), (Flags::PFAIL, "fail?")];
             let failed = failed.iter().find(|(flag, _)| node.flags.has(*flag));
-            Some(failed.map_or("ok", |(_, says)| says).into())
+            Some(failed.map_or("ok", |(_, value_of)| value_of).into())
         });
         // Compare only masters, because a replica shows its master's epoch.
         compare("conflict-epoch", &|node| {
             node.master.is_none().then(|| node.config_epoch.to_string())
         });
-        let strangers = known.iter().zip(&reporters).filter(|(view, _)| !view.contains_key(&id));
-        let strangers: Vec<String> = strangers.map(|(_, reporter)| reporter.clone()).collect();
-        if !strangers.is_empty() {
-            let args = [("node", name(&id)), ("sides", list(strangers))];
+        let unaware = nodes_by_view.iter().zip(&reporters).filter(|(view, _)| !view.contains_key(&id));
+        let unaware: Vec<String> = unaware.map(|(_, reporter)| reporter.clone()).collect();
+        if !unaware.is_empty() {
+            let args = [("node", name(&id)), ("sides", list(unaware))];
             notes.push(PasteNote::new(0, "conflict-unknown", args));
         }
         if MAX_NOTES <= notes.len() {
@@ -82,18 +82,18 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
 /// Groups the reporting nodes by the value that they report, skipping those without one. `None` if all agree.
 fn group_by_value(
     reporters: &[String],
-    said: impl Iterator<Item = Option<String>>,
+    reported: impl Iterator<Item = Option<String>>,
 ) -> Option<String> {
-    let mut by: Vec<(String, Vec<String>)> = Vec::new();
-    for (reporter, said) in reporters.iter().zip(said) {
-        let Some(said) = said else { continue };
-        match by.iter_mut().find(|(known, _)| *known == said) {
-            Some((_, who)) => who.push(reporter.clone()),
-            None => by.push((said, vec![reporter.clone()])),
+    let mut groups: Vec<(String, Vec<String>)> = Vec::new();
+    for (reporter, reported) in reporters.iter().zip(reported) {
+        let Some(reported) = reported else { continue };
+        match groups.iter_mut().find(|(known, _)| *known == reported) {
+            Some((_, members)) => members.push(reporter.clone()),
+            None => groups.push((reported, vec![reporter.clone()])),
         }
     }
-    let side = |(said, who): &(String, Vec<String>)| format!("{} → {said}", list(who.clone()));
-    (1 < by.len()).then(|| by.iter().map(side).collect::<Vec<_>>().join("; "))
+    let side = |(reported, members): &(String, Vec<String>)| format!("{} → {reported}", list(members.clone()));
+    (1 < groups.len()).then(|| groups.iter().map(side).collect::<Vec<_>>().join("; "))
 }
 
 /// Runs of slots whose owner is disputed.
@@ -103,30 +103,31 @@ fn slots(
     name: &dyn Fn(&NodeId) -> String,
 ) -> Vec<PasteNote> {
     let owners: Vec<Vec<Option<NodeId>>> = views.iter().map(owners).collect();
-    let at = |slot: usize| owners.iter().map(|own| own[slot]).collect::<Vec<_>>();
+    let owners_at = |slot: usize| owners.iter().map(|view_owners| view_owners[slot]).collect::<Vec<_>>();
     let mut runs: Vec<(usize, usize, Vec<Option<NodeId>>)> = Vec::new();
     for slot in 0..usize::from(Slot::COUNT) {
-        if owners.iter().all(|own| own[slot] == owners[0][slot]) {
+        if owners.iter().all(|view_owners| view_owners[slot] == owners[0][slot]) {
             continue;
         }
-        let (seen, is_full) = (at(slot), MAX_NOTES <= runs.len());
+        let (slot_owners, is_full) = (owners_at(slot), MAX_NOTES <= runs.len());
         match runs.last_mut() {
-            Some((_, last, same)) if *last + 1 == slot && *same == seen => *last = slot,
+            Some((_, last, same)) if *last + 1 == slot && *same == slot_owners => *last = slot,
             _ if is_full => break,
-            _ => runs.push((slot, slot, seen)),
+            _ => runs.push((slot, slot, slot_owners)),
         }
     }
-    let note = |(first, last, seen): (usize, usize, Vec<Option<NodeId>>)| {
-        let said = seen.iter().map(|id| Some(id.as_ref().map_or("-".into(), name)));
+    let note = |(first, last, slot_owners): (usize, usize, Vec<Option<NodeId>>)| {
+        let owner_names = slot_owners.iter().map(|id| Some(id.as_ref().map_or("-".into(), name)));
         let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
         let count = (last - first + 1).to_string();
         let args =
-            [("count", count), ("slots", slots), ("sides", group_by_value(reporters, said)?)];
+            [("count", count), ("slots", slots), ("sides", group_by_value(reporters, owner_names)?)];
         Some(PasteNote::new(0, "conflict-slots", args))
     };
     runs.into_iter().filter_map(note).collect()
 }
 
+/// The owner of each slot in this view, indexed by slot.
 fn owners(view: &PastedView) -> Vec<Option<NodeId>> {
     let mut owners = vec![None; usize::from(Slot::COUNT)];
     // Bound the work, because a text may assign every slot to every node.

@@ -121,8 +121,8 @@ fn wrong_address(reply: &Reply) -> Option<ListedFault> {
 
 /// The client port that a master announces, if it has answered at another and a replica cannot connect to that one.
 fn wrong_port(listing: &Listing, reply: &Reply) -> Option<ListedFault> {
-    let (host, own) = (reply.origin.host.as_deref()?, u64::from(reply.origin.port?));
-    let port = reply.number("cluster-announce-port").filter(|port| *port != own)?;
+    let (host, answered_port) = (reply.origin.host.as_deref()?, u64::from(reply.origin.port?));
+    let port = reply.number("cluster-announce-port").filter(|port| *port != answered_port)?;
     let cannot_connect = |replica: &Reply| {
         (replica.field("master_host"), replica.number("master_port")) == (Some(host), Some(port))
             && replica.field("master_link_status") == Some("down")
@@ -134,11 +134,11 @@ fn wrong_port(listing: &Listing, reply: &Reply) -> Option<ListedFault> {
 /// Notes the unreachable nodes whose address no pod has, while pods run at addresses that no node has.
 fn record_pods(listing: &Listing, members: &mut [Member<'_>]) {
     // Kubernetes names the pods of a StatefulSet `NAME-ORDINAL`.
-    let set = |pod: &Pod| pod.name.rsplit_once('-').map(|(name, _)| name.to_owned());
+    let stateful_set = |pod: &Pod| pod.name.rsplit_once('-').map(|(name, _)| name.to_owned());
     let matched: Vec<&Pod> = members.iter().filter_map(|it| listing.pod_of(it.line)).collect();
-    let sets: Vec<_> = matched.iter().map(|pod| set(pod)).collect();
+    let sets: Vec<_> = matched.iter().map(|pod| stateful_set(pod)).collect();
     let others = listing.pods.iter().filter(|pod| {
-        pod.is_running && !matched.contains(pod) && (sets.is_empty() || sets.contains(&set(pod)))
+        pod.is_running && !matched.contains(pod) && (sets.is_empty() || sets.contains(&stateful_set(pod)))
     });
     let missing = members.iter_mut().filter(|it| it.is_down && listing.pod_of(it.line).is_none());
     for (member, pod) in missing.zip(others) {

@@ -139,7 +139,7 @@ impl Gaps {
     }
 
     fn check_reachability(&mut self, pasted: &ParsedPaste) {
-        let own = own_views(pasted);
+        let views_by_node = own_views(pasted);
         let lines = pasted.views.iter().flat_map(|view| &view.topology.nodes);
         let failed: BTreeSet<NodeId> =
             lines.filter(|node| node.flags.has(Flags::FAIL)).map(|node| node.id).gather();
@@ -147,22 +147,22 @@ impl Gaps {
         for view in &pasted.views {
             let me = view.reporting_node().map(|node| node.id);
             for node in view.topology.nodes.iter().filter(is_peer) {
-                let answers = own.get(&node.id);
-                if failed.contains(&node.id) && answers.is_none()
+                let peer_view = views_by_node.get(&node.id);
+                if failed.contains(&node.id) && peer_view.is_none()
                     || self.stale_entries.contains(&node.id)
                 {
                     continue;
                 }
                 if node.flags.has(Flags::NOADDR) && !node.flags.has(Flags::FAIL.with(Flags::PFAIL))
                 {
-                    let back = answers.and_then(|theirs| theirs.topology.node(me?));
-                    if back.is_some_and(|line| line.flags.has(Flags::NOADDR)) {
+                    let reverse_line = peer_view.and_then(|theirs| theirs.topology.node(me?));
+                    if reverse_line.is_some_and(|line| line.flags.has(Flags::NOADDR)) {
                         self.lost_addresses.insert(self.name(node.id));
                     } else {
                         self.add_node(Gap::NoAddress, node.id);
                     }
                 } else if !node.connected || node.flags.has(Flags::FAIL.with(Flags::PFAIL)) {
-                    self.add_node(answers.map_or(Gap::Suspected, |_| Gap::Partitioned), node.id);
+                    self.add_node(peer_view.map_or(Gap::Suspected, |_| Gap::Partitioned), node.id);
                 }
             }
         }
@@ -204,9 +204,9 @@ impl Gaps {
     fn check_agreement(&mut self, pasted: &ParsedPaste, best: &PastedView) {
         let expected = working_nodes(best);
         for view in &pasted.views {
-            let seen = working_nodes(view);
+            let actual = working_nodes(view);
             for (one, other, source) in
-                [(&seen, &expected, best.source), (&expected, &seen, view.source)]
+                [(&actual, &expected, best.source), (&expected, &actual, view.source)]
             {
                 let differs = |node: &NodeLine| match other.get(&node.id) {
                     Some(it) => (it.master, &it.slots) != (node.master, &node.slots),
@@ -289,6 +289,7 @@ impl Gaps {
     }
 }
 
+/// The view's nodes that are flagged neither `fail` nor `handshake`.
 fn working_nodes(view: &PastedView) -> BTreeMap<NodeId, &NodeLine> {
     let works = |node: &&NodeLine| !node.flags.has(Flags::FAIL.with(Flags::HANDSHAKE));
     view.topology.nodes.iter().filter(works).map(|node| (node.id, node)).gather()

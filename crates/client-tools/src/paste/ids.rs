@@ -102,12 +102,12 @@ pub(super) fn is_id(word: &str) -> bool {
 /// The id that a word stands for. `salt` tells nodes apart that are masked alike.
 pub(super) fn complete(word: &str, salt: &str) -> NodeId {
     let stem = stem(word);
-    let made_up = || {
+    let generate = || {
         let random = NodeId(Sha1::digest([&stem, salt].concat()).into());
-        let kept = digits(&stem).map_or("", |digits| &digits[..digits.len().min(MAX_DIGITS)]);
-        words::id(&[kept, &random.to_string()[kept.len()..]].concat()).unwrap_or(random)
+        let prefix = digits(&stem).map_or("", |digits| &digits[..digits.len().min(MAX_DIGITS)]);
+        words::id(&[prefix, &random.to_string()[prefix.len()..]].concat()).unwrap_or(random)
     };
-    words::id(&stem).unwrap_or_else(made_up)
+    words::id(&stem).unwrap_or_else(generate)
 }
 
 fn client_address(address: &str) -> &str {

@@ -145,30 +145,30 @@ fn write_confs(
     members: &mut [Member<'_>],
     notes: &mut Vec<PasteNote>,
 ) {
-    let (views, shared) = (own_views(pasted), MAX_FILES < members.len());
-    let unknown = members.iter().filter(|member| member.listed.has_no_address);
-    let unknown: Vec<(NodeId, bool)> = unknown.map(|it| (it.line.id, it.is_down)).collect();
+    let (views, uses_shared_conf) = (own_views(pasted), MAX_FILES < members.len());
+    let addressless = members.iter().filter(|member| member.listed.has_no_address);
+    let addressless: Vec<(NodeId, bool)> = addressless.map(|it| (it.line.id, it.is_down)).collect();
     let mut is_partitioned = false;
     for member in members {
         let me = member.line.id;
-        let own = views.get(&me).copied();
-        if shared
-            && own.is_none()
+        let own_view = views.get(&me).copied();
+        if uses_shared_conf
+            && own_view.is_none()
             && !member.listed.has_no_address
             && conf::can_use_shared_conf(common, me)
         {
             continue;
         }
         let knows = |view: &&PastedView| view.topology.node(me).is_some();
-        let view = own.or_else(|| std::iter::once(common).chain(&pasted.views).find(knows));
+        let view = own_view.or_else(|| std::iter::once(common).chain(&pasted.views).find(knows));
         let is_lost = |(id, is_down): &&(NodeId, bool)| {
-            (*is_down || own.is_some()) && member.line.master != Some(*id)
+            (*is_down || own_view.is_some()) && member.line.master != Some(*id)
         };
         let mut without_address: Vec<NodeId> =
-            unknown.iter().filter(is_lost).map(|it| it.0).collect();
+            addressless.iter().filter(is_lost).map(|it| it.0).collect();
         // If a running master had the address of the node that lost its own, one ping would repair that.
         let has_lost_me =
-            |node: &&NodeLine| unknown.contains(&(me, false)) && node.master != Some(me);
+            |node: &&NodeLine| addressless.contains(&(me, false)) && node.master != Some(me);
         without_address.extend(common.reporting_node().filter(has_lost_me).map(|node| node.id));
         let unreachable = &member.unreachable;
         is_partitioned |= !unreachable.is_empty();
@@ -176,7 +176,7 @@ fn write_confs(
         let view = view.unwrap_or(common);
         member.conf = Some(conf::node_conf(
             view,
-            own.is_none(),
+            own_view.is_none(),
             keeps_suspicions,
             member.line,
             unreachable,
@@ -301,13 +301,13 @@ fn services(
         };
         machines.entry(at).or_default().push(member);
     }
-    for (nth, inside) in machines.values().enumerate() {
-        let network = network(inside) + &ports(inside, &mut published);
-        let home = &inside[0].machine;
-        if matches!(home, MachineAddress::Bound(_))
-            || inside.len() == 1 && *home != MachineAddress::Loopback
+    for (nth, colocated) in machines.values().enumerate() {
+        let network = network(colocated) + &ports(colocated, &mut published);
+        let machine_address = &colocated[0].machine;
+        if matches!(machine_address, MachineAddress::Bound(_))
+            || colocated.len() == 1 && *machine_address != MachineAddress::Loopback
         {
-            inside
+            colocated
                 .iter()
                 .for_each(|member| service(&mut text, member, image, &network, variables()));
             continue;
@@ -318,7 +318,7 @@ fn services(
             "  {machine}:\n    image: {image}\n    command: sleep infinity\n{network}"
         );
         let network = format!("    network_mode: \"service:{machine}\"\n");
-        inside.iter().for_each(|member| service(&mut text, member, image, &network, variables()));
+        colocated.iter().for_each(|member| service(&mut text, member, image, &network, variables()));
     }
     text
 }
@@ -343,26 +343,26 @@ fn networks(members: &[Member<'_>], subnets: &[Subnet]) -> String {
 }
 
 /// Nodes that are listed as 127.0.0.1 or localhost have the same ports on the host, unless these are `published` already.
-fn ports(inside: &[&Member<'_>], published: &mut BTreeSet<u16>) -> String {
+fn ports(colocated: &[&Member<'_>], published: &mut BTreeSet<u16>) -> String {
     let fits = |member: &&Member<'_>| {
         let address = &member.line.address;
         let is_on_host = matches!(member.machine, MachineAddress::Bound(_));
         is_local(&address.ip) && !is_on_host && published.insert(address.port)
     };
-    if !inside.iter().all(fits) {
+    if !colocated.iter().all(fits) {
         return String::new();
     }
     let pair = |member: &&Member<'_>| {
         let (port, bus) = (member.line.address.port, member.bus_port);
         format!("      - \"{port}:{port}\"\n      - \"{bus}:{bus}\"\n")
     };
-    format!("    ports:\n{}", inside.iter().map(pair).collect::<String>())
+    format!("    ports:\n{}", colocated.iter().map(pair).collect::<String>())
 }
 
 /// The network settings for the services of one machine.
-fn network(inside: &[&Member<'_>]) -> String {
-    let listed = Some(&*inside[0].line.address.ip).filter(|name| is_name(name));
-    let names = inside.iter().filter_map(|member| hostname(member.line)).chain(listed);
+fn network(colocated: &[&Member<'_>]) -> String {
+    let listed = Some(&*colocated[0].line.address.ip).filter(|name| is_name(name));
+    let names = colocated.iter().filter_map(|member| hostname(member.line)).chain(listed);
     let names: BTreeSet<&str> = names.filter(|name| !is_local(name)).gather();
     let names: Vec<String> = names.into_iter().map(quoted).collect();
     let aliases = if names.is_empty() {
@@ -370,7 +370,7 @@ fn network(inside: &[&Member<'_>]) -> String {
     } else {
         format!("        aliases: [{}]\n", names.join(", "))
     };
-    match &inside[0].machine {
+    match &colocated[0].machine {
         MachineAddress::Ip(ip) => {
             format!("    networks:\n      cluster:\n        ipv4_address: {ip}\n{aliases}")
         }
@@ -395,7 +395,7 @@ fn service(
     let Member { line, service, machine, bus_port, is_down, no_failover, conf, listed, .. } =
         member;
     let address = &line.address;
-    let (file, own) = match member.settings[..] {
+    let (file, conf_volume) = match member.settings[..] {
         [] => ("redis", String::new()),
         _ => ("node", format!("      - ./{service}.node.conf:/etc/node.conf:ro\n")),
     };
@@ -416,11 +416,11 @@ fn service(
         let _infallible = write!(command, " --cluster-announce-hostname {name}");
     }
     let profile = if *is_down { "    profiles: [down]\n" } else { "" };
-    let data = conf.as_ref().map(|_| format!("      - ./{service}:/data\n")).unwrap_or_default();
+    let data_volume = conf.as_ref().map(|_| format!("      - ./{service}:/data\n")).unwrap_or_default();
     let _infallible = write!(
         text,
         "  {service}:\n    image: {image}\n    command: {command}\n{profile}    volumes:\n      \
-         - ./redis.conf:/etc/redis.conf:ro\n{own}{data}{network}    environment:\n"
+         - ./redis.conf:/etc/redis.conf:ro\n{conf_volume}{data_volume}{network}    environment:\n"
     );
     let host = stored_host(line);
     let listed = (*listed != ListedServer::default()).then(|| Json::new(listed));

@@ -115,7 +115,7 @@ impl Listing {
 
     /// The supervisor that restarts a crashed server, if the text shows one.
     pub(super) fn supervisor(&self) -> Option<&str> {
-        let named = self.status.iter().find_map(|status| match status {
+        let from_status = self.status.iter().find_map(|status| match status {
             Status::Supervisor(name) => Some(*name),
             _ => None,
         });
@@ -124,7 +124,7 @@ impl Listing {
             "upstart" => Some("upstart"),
             _ => None,
         });
-        self.has_pods().then_some(KUBERNETES).or(named).or(reported)
+        self.has_pods().then_some(KUBERNETES).or(from_status).or(reported)
     }
 
     /// The versions that the text shows, as image names. The use of `valkey-cli` counts only if no `INFO` gives a

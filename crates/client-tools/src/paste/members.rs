@@ -92,30 +92,30 @@ pub(super) fn simulated_nodes<'a>(
             || !connected.contains(&node.id))
             && !reporters.contains(&node.id)
     };
-    let mut places: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> = BTreeMap::new();
-    let mut ghosts = Vec::new();
+    let mut by_address: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> = BTreeMap::new();
+    let mut omitted = Vec::new();
     for node in known.into_values() {
         let address = &node.address;
         if address.port == 0 {
-            ghosts.push(node.id);
+            omitted.push(node.id);
             continue;
         }
-        let place =
-            places.entry((address.ip.parse().ok(), &address.ip, address.port)).or_insert(node);
-        if place.id != node.id {
-            let newer = (!is_down(node), node.config_epoch) > (!is_down(place), place.config_epoch);
-            let ghost = if newer { std::mem::replace(place, node) } else { node };
-            ghosts.push(ghost.id);
+        let occupant =
+            by_address.entry((address.ip.parse().ok(), &address.ip, address.port)).or_insert(node);
+        if occupant.id != node.id {
+            let is_newer = (!is_down(node), node.config_epoch) > (!is_down(occupant), occupant.config_epoch);
+            let displaced = if is_newer { std::mem::replace(occupant, node) } else { node };
+            omitted.push(displaced.id);
         }
     }
-    let left_over = stale_entries(pasted);
-    ghosts.retain(|id| !left_over.contains(id));
-    if !ghosts.is_empty() {
-        let ids = list(ghosts.iter().map(|id| id.to_string()[..8].to_owned()));
-        let args = [("count", ghosts.len().to_string()), ("ids", ids)];
+    let stale = stale_entries(pasted);
+    omitted.retain(|id| !stale.contains(id));
+    if !omitted.is_empty() {
+        let ids = list(omitted.iter().map(|id| id.to_string()[..8].to_owned()));
+        let args = [("count", omitted.len().to_string()), ("ids", ids)];
         notes.push(PasteNote::new(0, "paste-ghosts", args));
     }
-    places.into_values().map(|node| (node, is_down(node))).collect()
+    by_address.into_values().map(|node| (node, is_down(node))).collect()
 }
 
 pub(super) fn members<'a>(
@@ -124,12 +124,12 @@ pub(super) fn members<'a>(
     address_map: &AddressMap,
 ) -> Vec<Member<'a>> {
     let ports: BTreeSet<u16> = nodes.iter().map(|(node, _)| node.address.port).gather();
-    let by_port = ports.len() == nodes.len();
-    let own = own_views(pasted);
+    let are_ports_unique = ports.len() == nodes.len();
+    let views_by_node = own_views(pasted);
     let lines = pasted.views.iter().flat_map(|view| &view.topology.nodes);
     let flagged: BTreeSet<NodeId> = lines
         .filter(|it| it.flags.has(Flags::NOFAILOVER))
-        .filter(|it| it.flags.has(Flags::MYSELF) || !own.contains_key(&it.id))
+        .filter(|it| it.flags.has(Flags::MYSELF) || !views_by_node.contains_key(&it.id))
         .map(|it| it.id)
         .gather();
     let mut used = BTreeSet::new();
@@ -138,7 +138,7 @@ pub(super) fn members<'a>(
         let port = line.address.port;
         let host = hostname(line);
         let short = |name: &str| name.split('.').next().unwrap_or(name).to_lowercase();
-        let place = match (&machine, host) {
+        let base_name = match (&machine, host) {
             (_, Some(name)) => short(name),
             (MachineAddress::Name(name), None) => short(name),
             (MachineAddress::Ip(ip) | MachineAddress::Bound(ip), None) => {
@@ -146,9 +146,9 @@ pub(super) fn members<'a>(
             }
             (MachineAddress::Loopback, None) => "redis".into(),
         };
-        let mut service = if by_port { format!("redis-{port}") } else { place.clone() };
+        let mut service = if are_ports_unique { format!("redis-{port}") } else { base_name.clone() };
         if !used.insert(service.clone()) {
-            service = format!("{place}-{port}");
+            service = format!("{base_name}-{port}");
             while !used.insert(service.clone()) {
                 service.push('b');
             }

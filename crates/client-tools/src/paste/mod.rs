@@ -154,6 +154,7 @@ pub fn read(text: &str) -> ParsedPaste {
     pasted
 }
 
+/// The text cut to the size limit and cleaned, with a note if it was cut.
 fn cleaned(text: &str) -> (String, Vec<PasteNote>) {
     let mut notes = Vec::new();
     let end = (0..=text.len().min(MAX_TEXT_BYTES)).rev().find(|&end| text.is_char_boundary(end));
@@ -242,8 +243,8 @@ fn quality(pasted: &ParsedPaste) -> (usize, usize, Reverse<usize>) {
 fn separate_masked_addresses(view: &mut PastedView) {
     let place = |node: &NodeLine| {
         let Address { ip, port, .. } = &node.address;
-        let runs = node.connected && !node.flags.has(Flags::FAIL.with(Flags::HANDSHAKE));
-        (runs && !ip.is_empty() && ip.parse::<IpAddr>().is_err()).then(|| (ip.clone(), *port))
+        let is_running = node.connected && !node.flags.has(Flags::FAIL.with(Flags::HANDSHAKE));
+        (is_running && !ip.is_empty() && ip.parse::<IpAddr>().is_err()).then(|| (ip.clone(), *port))
     };
     let mut counts: BTreeMap<(String, u16), usize> = BTreeMap::new();
     for place in view.topology.nodes.iter().filter_map(place) {

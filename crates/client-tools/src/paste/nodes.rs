@@ -182,8 +182,8 @@ impl<'a> Reader<'a> {
         }
         let has_reporter = |view: &PastedView| view.reporting_node().is_some();
         let is_start = self.starts.remove(&line) || node.flags.has(Flags::MYSELF);
-        let second = is_start && self.views.last().is_some_and(has_reporter);
-        if self.views.is_empty() || second || self.in_view.contains(&node.id) {
+        let is_second_reporter = is_start && self.views.last().is_some_and(has_reporter);
+        if self.views.is_empty() || is_second_reporter || self.in_view.contains(&node.id) {
             self.views.push(PastedView::new(PasteSource::Nodes, line));
             self.in_view.clear();
         }
@@ -200,12 +200,12 @@ impl<'a> Reader<'a> {
         let has_no_role = |node: &NodeLine| node.slots.is_empty() && node.master.is_none();
         for index in 1..self.views.len() {
             let [first, next] = &mut self.views[index - 1..=index] else { continue };
-            let (own, others) = (&first.topology.nodes, &next.topology.nodes);
-            if [own, others].iter().all(|nodes| nodes[0].flags.has(Flags::MYSELF))
-                && has_no_role(&own[0])
-                && !has_no_role(&others[0])
-                && first.topology.node(others[0].id).is_none()
-                && next.line == first.line + own.len() as u32
+            let (first_nodes, next_nodes) = (&first.topology.nodes, &next.topology.nodes);
+            if [first_nodes, next_nodes].iter().all(|nodes| nodes[0].flags.has(Flags::MYSELF))
+                && has_no_role(&first_nodes[0])
+                && !has_no_role(&next_nodes[0])
+                && first.topology.node(next_nodes[0].id).is_none()
+                && next.line == first.line + first_nodes.len() as u32
             {
                 next.topology.nodes.extend(first.topology.nodes.drain(1..));
                 next.line = first.line + 1;
@@ -248,8 +248,8 @@ fn is_entry_start(words: &[PastedWord<'_>], at: usize) -> bool {
 /// Where an entry has its link state; earlier than usual if its author has left out fields.
 fn link_state_at(entry: &[PastedWord<'_>]) -> Option<usize> {
     let fields = entry.iter().take(LINK_STATE + 1).enumerate().skip(3);
-    let mut own = fields.take_while(|(_, word)| !words::is_address(word.text));
-    own.find(|(_, word)| is_link_state(word.text)).map(|(at, _)| at)
+    let mut entry_fields = fields.take_while(|(_, word)| !words::is_address(word.text));
+    entry_fields.find(|(_, word)| is_link_state(word.text)).map(|(at, _)| at)
 }
 
 pub(super) fn is_link_state(word: &str) -> bool {

@@ -25,7 +25,7 @@ pub(super) fn remove_views(views: &mut Vec<PastedView>, is_filtered: &dyn Fn(&Pa
             }
         }
     }
-    let counts = |(index, view): (usize, &PastedView)| {
+    let is_current = |(index, view): (usize, &PastedView)| {
         let Some(node) = reporting_node_id(view).filter(|_| !is_filtered(view)) else {
             return true;
         };
@@ -36,7 +36,7 @@ pub(super) fn remove_views(views: &mut Vec<PastedView>, is_filtered: &dyn Fn(&Pa
         };
         newest[&node] == index && !listed.any(shows_later_failure)
     };
-    let mut kept = Vec::from_iter(views.iter().enumerate().map(counts)).into_iter();
+    let mut kept = Vec::from_iter(views.iter().enumerate().map(is_current)).into_iter();
     views.retain(|_| kept.next() == Some(true));
 }
 

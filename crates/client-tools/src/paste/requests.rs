@@ -78,8 +78,8 @@ impl<'a> Requests<'a> {
         if self.are_headings_below {
             return below.first().filter(|it| it.line < end);
         }
-        let mut own = above.iter().rev().take_while(|it| start < it.line);
-        own.find(|it| it.command.is_some() || is_view(it.output))
+        let mut candidates = above.iter().rev().take_while(|it| start < it.line);
+        candidates.find(|it| it.command.is_some() || is_view(it.output))
     }
 
     /// Whether a view went through a program such as `grep`, and so may lack nodes.

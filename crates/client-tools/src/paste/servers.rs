@@ -26,10 +26,10 @@ pub(super) fn record_info(
     gaps: &mut Gaps,
 ) {
     let largest = |at: usize, read: &dyn Fn(&Reply) -> Option<u64>| {
-        let showing: Vec<&AttributedReply<'_>> =
+        let with_value: Vec<&AttributedReply<'_>> =
             replies.iter().filter(|it| read(it.reply).is_some()).collect();
         let max = |all: &[&AttributedReply<'_>]| all.iter().filter_map(|it| read(it.reply)).max();
-        max(&closest(&showing, at)).or(max(&showing))
+        max(&closest(&with_value, at)).or(max(&with_value))
     };
     for (at, member) in members.iter_mut().enumerate() {
         member.listed.used_memory = largest(at, &|it| it.number("used_memory"));
@@ -37,10 +37,10 @@ pub(super) fn record_info(
     }
     let replicas =
         |id| members.iter().filter(|it| !it.is_down && it.line.master == Some(id)).count();
-    let counts: Vec<u64> = members.iter().map(|it| replicas(it.line.id) as u64).collect();
+    let replica_counts: Vec<u64> = members.iter().map(|it| replicas(it.line.id) as u64).collect();
     for AttributedReply { reply, members: possible } in replies {
         let count = reply.number("connected_slaves");
-        if let Some(count) = count.filter(|count| possible.iter().all(|at| *count < counts[*at])) {
+        if let Some(count) = count.filter(|count| possible.iter().all(|at| *count < replica_counts[*at])) {
             gaps.add(Gap::NotSynced, &format!("connected_slaves:{count}"));
         }
         if full_memory(reply).is_some() {
@@ -109,8 +109,8 @@ fn silence_s(pasted: &ParsedPaste, id: NodeId) -> u64 {
     let lines = || pasted.views.iter().flat_map(|view| &view.topology.nodes);
     let pong =
         |node: &NodeLine| Some(node.pong_received).filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
-    let heard = lines().filter(|node| node.id == id).filter_map(pong).max();
-    lines().filter_map(pong).max().zip(heard).map_or(0, |(now, heard)| (now - heard) / 1000)
+    let last_pong = lines().filter(|node| node.id == id).filter_map(pong).max();
+    lines().filter_map(pong).max().zip(last_pong).map_or(0, |(now, last_pong)| (now - last_pong) / 1000)
 }
 
 /// Records which nodes answered, which have no address or a new one, and which cannot reach each other.
@@ -125,9 +125,9 @@ pub(super) fn record_reachability(
         let (me, listed) = (member.line.id, &mut member.listed);
         let suspects_me =
             |id: &NodeId| views.get(id).and_then(|it| it.topology.node(me)).is_some_and(is_failing);
-        let seen = views.get(&me).into_iter().flat_map(|view| &view.topology.nodes);
+        let peers = views.get(&me).into_iter().flat_map(|view| &view.topology.nodes);
         member.unreachable =
-            seen.filter(|it| is_failing(it)).map(|it| it.id).filter(suspects_me).collect();
+            peers.filter(|it| is_failing(it)).map(|it| it.id).filter(suspects_me).collect();
         listed.has_view = views.contains_key(&me);
         listed.has_moved = moved.contains(&me);
         listed.has_no_address = addresses::is_unknown(member.line);

@@ -28,25 +28,25 @@ pub(super) fn assign(
     let has_flags = members.iter().any(|member| member.no_failover);
     let mut unchanged = Vec::new();
     for name in names {
-        let showing: Vec<&AttributedReply<'_>> =
+        let with_setting: Vec<&AttributedReply<'_>> =
             replies.iter().filter(|it| it.reply.setting(name).is_some()).collect();
         let is_left_out = ACL.contains(&name) || has_acl && name == MASTER_PASSWORD;
         for at in 0..members.len() {
-            let own = closest(&showing, at);
-            if name == NO_FAILOVER && has_flags && own.iter().all(|it| 1 < it.members.len()) {
+            let own_replies = closest(&with_setting, at);
+            if name == NO_FAILOVER && has_flags && own_replies.iter().all(|it| 1 < it.members.len()) {
                 continue;
             }
             let is_suggested = replies
                 .iter()
                 .any(|it| it.reply.settings.contains(&(name, None)) && it.members.contains(&at));
-            let value = match own.last() {
+            let value = match own_replies.last() {
                 Some(last) if last.members.len() == 1 => last.reply.setting(name),
-                Some(_) => agreed_value(&own, name),
-                None => inferred_value(&showing, members, at, name)
+                Some(_) => agreed_value(&own_replies, name),
+                None => inferred_value(&with_setting, members, at, name)
                     .filter(|it| !is_suggested || !is_default(profile, name, it)),
             };
             let Some(value) = value else {
-                let is_ambiguous = !own.is_empty() || is_suggested;
+                let is_ambiguous = !own_replies.is_empty() || is_suggested;
                 members[at].listed.ambiguous.extend(is_ambiguous.then(|| name.to_owned()));
                 continue;
             };
@@ -94,7 +94,7 @@ fn agreed_value<'a>(replies: &[&AttributedReply<'a>], name: &str) -> Option<&'a 
 
 /// For a member that was not asked: the value of all nodes that were, or of those with its role.
 fn inferred_value<'a>(
-    showing: &[&AttributedReply<'a>],
+    with_setting: &[&AttributedReply<'a>],
     members: &[Member<'_>],
     at: usize,
     name: &str,
@@ -104,8 +104,8 @@ fn inferred_value<'a>(
         return None;
     }
     let is_master = |at: usize| members[at].line.master.is_none();
-    let alike = showing.iter().copied().filter(|it| is_master(it.members[0]) == is_master(at));
-    agreed_value(showing, name).or_else(|| agreed_value(&alike.collect::<Vec<_>>(), name))
+    let alike = with_setting.iter().copied().filter(|it| is_master(it.members[0]) == is_master(at));
+    agreed_value(with_setting, name).or_else(|| agreed_value(&alike.collect::<Vec<_>>(), name))
 }
 
 fn is_simulated(profile: Profile, name: &str, value: &str) -> bool {
@@ -122,13 +122,13 @@ fn is_default(profile: Profile, name: &str, value: &str) -> bool {
 /// A password that is not shown is assumed to be the right one, so that no failure is made up.
 fn complete_passwords(members: &mut [Member<'_>], gaps: &mut Gaps) {
     let shown = |name| members.iter().find_map(|it| it.setting(name).filter(|it| !it.is_empty()));
-    let Some(usual) = shown(PASSWORD).or(shown(MASTER_PASSWORD)).map(String::from) else { return };
+    let Some(fallback) = shown(PASSWORD).or(shown(MASTER_PASSWORD)).map(String::from) else { return };
     for name in [PASSWORD, MASTER_PASSWORD] {
         for at in 0..members.len() {
             if members[at].setting(name).is_none() {
                 let master = members.iter().find(|it| Some(it.line.id) == members[at].line.master);
                 let value =
-                    master.unwrap_or(&members[at]).setting(PASSWORD).unwrap_or(&usual).to_owned();
+                    master.unwrap_or(&members[at]).setting(PASSWORD).unwrap_or(&fallback).to_owned();
                 members[at].settings.push((name, value));
                 gaps.add(Gap::AssumedPassword, name);
             }

@@ -14,11 +14,11 @@ use slotlab_common::primitives::{NodeId, Slot, SlotSet};
 use std::collections::BTreeMap;
 
 pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
-    let mut found =
+    let mut table =
         NodeTable { nodes: Vec::new(), slot_ranges: Vec::new(), index_by_id: BTreeMap::new() };
     let (mut at, mut line) = (0, 0);
     while at < values.len() {
-        let Some(run) = parse_range(&values[at..]) else {
+        let Some(range) = parse_range(&values[at..]) else {
             at += 1;
             continue;
         };
@@ -27,21 +27,21 @@ pub(super) fn read(values: &[ValueAtLine<'_>]) -> Vec<PastedView> {
         let mut master = None;
         while let Some((node, length)) = node(&values[at..]) {
             at += length;
-            let Some(place) = found.node_index(node, master) else { continue };
+            let Some(node_ix) = table.node_index(node, master) else { continue };
             if master.is_none() {
-                master = Some(found.nodes[place].id);
-                found.slot_ranges[place].push(run);
+                master = Some(table.nodes[node_ix].id);
+                table.slot_ranges[node_ix].push(range);
             }
         }
     }
-    if found.nodes.is_empty() {
+    if table.nodes.is_empty() {
         return Vec::new();
     }
     let mut view = PastedView::new(PasteSource::Slots, line);
-    for (node, runs) in found.nodes.iter_mut().zip(found.slot_ranges) {
-        node.slots = SlotSet::of_ranges(runs);
+    for (node, ranges) in table.nodes.iter_mut().zip(table.slot_ranges) {
+        node.slots = SlotSet::of_ranges(ranges);
     }
-    view.topology.nodes = found.nodes;
+    view.topology.nodes = table.nodes;
     vec![view]
 }
 
@@ -55,8 +55,8 @@ struct NodeTable {
 impl NodeTable {
     /// The index of a node, which is added if it is new. `None` if there are too many.
     fn node_index(&mut self, mut node: NodeLine, master: Option<NodeId>) -> Option<usize> {
-        if let Some(&place) = self.index_by_id.get(&node.id) {
-            return Some(place);
+        if let Some(&node_ix) = self.index_by_id.get(&node.id) {
+            return Some(node_ix);
         }
         if MAX_NODES <= self.nodes.len() {
             return None;

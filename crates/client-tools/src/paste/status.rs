@@ -13,7 +13,7 @@ const MAX_IDLE_S: u64 = 12;
 /// The number of bytes that a busy master may write between two acknowledgements.
 const MAX_LAG_BYTES: u64 = 16 << 20;
 
-/// One fact about the cluster's status.
+/// One thing that the text shows about the cluster's status.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Status {
     /// A server's version, as an image name: `redis:7.2.5`.
@@ -49,7 +49,7 @@ pub(super) fn clear_restart_policies(lines: &mut [&str]) {
     }
 }
 
-/// Collects the status facts in these lines.
+/// Collects every status that these lines show.
 pub(super) fn read(lines: &[&str]) -> BTreeSet<Status> {
     let mut all = BTreeSet::new();
     for line in lines {

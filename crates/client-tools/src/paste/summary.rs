@@ -42,39 +42,39 @@ impl Summary {
         // A server that has not joined is only in its own view.
         let unjoined = answering.values().filter_map(|view| view.reporting_node());
         let all = nodes.iter().chain(unjoined.filter(|node| !listed.contains(&node.id)));
-        let tells = |view: &PastedView| {
+        let open_slots_of = |view: &PastedView| {
             view.topology.nodes.iter().flat_map(|node| node.open_slots.clone()).collect()
         };
-        let open = pasted.views.iter().flat_map(|view| -> Vec<_> { tells(view) });
-        let taken = nodes.iter().flat_map(|node| node.slots.ranges()).collect();
-        let is_well = |node: &NodeLine| {
+        let open = pasted.views.iter().flat_map(|view| -> Vec<_> { open_slots_of(view) });
+        let assigned = nodes.iter().flat_map(|node| node.slots.ranges()).collect();
+        let is_healthy = |node: &NodeLine| {
             !node.flags.has(Flags::FAIL)
                 && (!node.flags.has(Flags::PFAIL) || answering.contains_key(&node.id))
         };
-        let left_over = super::members::stale_entries(pasted);
-        let copied: BTreeSet<_> = nodes
+        let stale = super::members::stale_entries(pasted);
+        let replicated: BTreeSet<_> = nodes
             .iter()
-            .filter(|node| is_well(node) && !left_over.contains(&node.id))
+            .filter(|node| is_healthy(node) && !stale.contains(&node.id))
             .filter_map(|node| node.master)
             .gather();
-        let is_alone =
-            |node: &NodeLine| is_well(node) && !node.slots.is_empty() && !copied.contains(&node.id);
+        let lacks_replica =
+            |node: &NodeLine| is_healthy(node) && !node.slots.is_empty() && !replicated.contains(&node.id);
         let names = super::address_map::names(pasted);
-        let named = |holds: &dyn Fn(&NodeLine) -> bool| {
-            let those = nodes.iter().filter(|it| holds(it));
-            let mut those: Vec<String> =
-                those.filter_map(|it| names.get(&it.id).cloned()).collect();
-            those.arrange(Ord::cmp);
-            those
+        let names_where = |holds: &dyn Fn(&NodeLine) -> bool| {
+            let matching = nodes.iter().filter(|it| holds(it));
+            let mut matching: Vec<String> =
+                matching.filter_map(|it| names.get(&it.id).cloned()).collect();
+            matching.arrange(Ord::cmp);
+            matching
         };
         let failed = nodes.iter().filter(|node| node.flags.has(Flags::FAIL));
         Some(Summary {
-            unreplicated_masters: named(&|node| !copied.is_empty() && is_alone(node)),
+            unreplicated_masters: names_where(&|node| !replicated.is_empty() && lacks_replica(node)),
             source: best.source,
             views: pasted.views.len(),
             nodes: all.clone().count(),
             masters: all.filter(|node| !node.flags.has(Flags::REPLICA)).count(),
-            failed: named(&|node| !is_well(node)),
+            failed: names_where(&|node| !is_healthy(node)),
             open_slots: open
                 .filter(|open| {
                     matches!(open.direction, SlotDirection::Migrating | SlotDirection::Importing)
@@ -84,7 +84,7 @@ impl Summary {
             // A text may give the same slots to several.
             failed_slots: SlotSet::of_ranges(failed.flat_map(|node| node.slots.ranges()).collect())
                 .len(),
-            unassigned_slots: Slot::COUNT - SlotSet::of_ranges(taken).len(),
+            unassigned_slots: Slot::COUNT - SlotSet::of_ranges(assigned).len(),
         })
     }
 
@@ -97,7 +97,7 @@ impl Summary {
             PasteSource::Check => "redis-cli --cluster",
         };
         let count = [("nodes", self.nodes.into()), ("masters", self.masters.into())];
-        let mut said = vec![format!("{source}: {}", text(lang, "paste-nodes", &count))];
+        let mut sentences = vec![format!("{source}: {}", text(lang, "paste-nodes", &count))];
         for (id, count, names) in [
             ("paste-failed", self.failed.len(), &self.failed[..]),
             ("paste-lost", self.failed_slots.into(), &[]),
@@ -105,17 +105,17 @@ impl Summary {
             ("paste-free", self.unassigned_slots.into(), &[]),
         ] {
             let args = [("count", count.into()), ("names", list(names.to_vec()).into())];
-            said.extend((0 < count).then(|| text(lang, id, &args)));
+            sentences.extend((0 < count).then(|| text(lang, id, &args)));
         }
         if !self.open_slots.is_empty() {
             let slots = list(self.open_slots.iter().map(Slot::to_string));
             let args = [("count", self.open_slots.len().into()), ("slots", slots.into())];
-            said.push(text(lang, "paste-open", &args));
+            sentences.push(text(lang, "paste-open", &args));
         }
         if 1 < self.views {
-            said.push(text(lang, "paste-views", &[("count", self.views.into())]));
+            sentences.push(text(lang, "paste-views", &[("count", self.views.into())]));
         }
-        said.join(" ")
+        sentences.join(" ")
     }
 
     /// The message for a text in which nothing was recognized.

@@ -42,10 +42,10 @@ fn is_item_number(word: &str) -> bool {
 }
 
 fn take<'a>(line: &'a str, mut add: impl FnMut(PastedValue<'a>)) {
-    let between = |letter: char| letter.is_whitespace() || "[]{},".contains(letter);
+    let is_separator = |letter: char| letter.is_whitespace() || "[]{},".contains(letter);
     let mut rest = line;
     loop {
-        rest = rest.trim_start_matches(between);
+        rest = rest.trim_start_matches(is_separator);
         if rest.is_empty() {
             return;
         }
@@ -60,7 +60,7 @@ fn take<'a>(line: &'a str, mut add: impl FnMut(PastedValue<'a>)) {
             rest = rest.split_once(')').map_or("", |(_, after)| after);
             continue;
         }
-        let end = rest.find(|letter| between(letter) || letter == '"').unwrap_or(rest.len());
+        let end = rest.find(|letter| is_separator(letter) || letter == '"').unwrap_or(rest.len());
         let (word, after) = rest.split_at(end);
         rest = after;
         match word.parse() {

@@ -44,14 +44,14 @@ fn continues(line: &str, next: &str) -> bool {
     // Enough for the last few words, however long the line has grown.
     const TAIL_BYTES: usize = 400;
     let tail = (line.len().saturating_sub(TAIL_BYTES)..).find_map(|start| line.get(start..));
-    let mut before = tail.unwrap_or_default().rsplit(char::is_whitespace);
-    let mut after = next.split(char::is_whitespace);
-    let (last, first) = (before.next().unwrap_or_default(), after.next().unwrap_or_default());
+    let mut words_before = tail.unwrap_or_default().rsplit(char::is_whitespace);
+    let mut words_after = next.split(char::is_whitespace);
+    let (last, first) = (words_before.next().unwrap_or_default(), words_after.next().unwrap_or_default());
     if last.is_empty() || first.is_empty() || is_field_boundary(last, first) {
         return false;
     }
     // Slots are the last field, so the line may have ended at this width by chance.
-    let other = before.take(3).find(|word| !looks_like_slots(word));
+    let other = words_before.take(3).find(|word| !looks_like_slots(word));
     if !looks_like_slots(last) || !other.is_none_or(nodes::is_link_state) {
         return true;
     }
@@ -60,7 +60,7 @@ fn continues(line: &str, next: &str) -> bool {
         words::parse_slot_range(last).is_some() && words::parse_slot_range(first).is_some();
     let fits =
         if are_two { nodes::slot_range(&joined).is_some() } else { looks_like_slots(&joined) };
-    fits && after.all(looks_like_slots)
+    fits && words_after.all(looks_like_slots)
 }
 
 /// Whether these are two whole fields. The space between them is often lost at the end of a line.

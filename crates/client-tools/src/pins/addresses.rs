@@ -63,20 +63,20 @@ fn assign(pins: &AddressPins, spec: &mut Spec, net: NetworkIx, running: Option<&
     let mut taken: Vec<Ipv4Addr> = fixed.flat_map(|it| &it.addresses).map(|it| it.1).collect();
     let (mut chosen, mut servers, mut others) = (Vec::new(), Vec::new(), Vec::new());
     for (space, _) in spec.namespaces.iter().enumerate().filter(|(_, it)| is_new(it)) {
-        let inside: Vec<_> = (spec.servers().map(|(ix, _)| ix))
+        let servers_inside: Vec<_> = (spec.servers().map(|(ix, _)| ix))
             .filter(|ix| usize::from(spec.containers[usize::from(ix.0)].namespace.0) == space)
             .collect();
         let named = pins.named.iter().find(|(name, ip)| {
             contains(&network, *ip)
                 && !taken.contains(ip)
-                && inside.iter().any(|ix| name.matches(spec, *ix))
+                && servers_inside.iter().any(|ix| name.matches(spec, *ix))
         });
         match named {
             Some(&(_, ip)) => {
                 chosen.push((space, ip));
                 taken.push(ip);
             }
-            None if inside.is_empty() => others.push(space),
+            None if servers_inside.is_empty() => others.push(space),
             None => servers.push(space),
         }
     }

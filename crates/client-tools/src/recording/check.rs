@@ -33,8 +33,8 @@ const MAX_DRIFT: u32 = 500_000;
 impl Recording {
     /// Checks that the recording can be replayed, as far as that is possible without running it.
     pub fn check(&self) -> Result<(), RecordingError> {
-        let adds = |(_, action): &&(u64, Action)| matches!(action, Action::AddServer { .. });
-        let added = self.actions.iter().filter(adds).count();
+        let adds_server = |(_, action): &&(u64, Action)| matches!(action, Action::AddServer { .. });
+        let added = self.actions.iter().filter(adds_server).count();
         let count = self.spec.containers.len() + added;
         if MAX_CONTAINERS < count {
             return Err(RecordingError::TooManyContainers { count, max: MAX_CONTAINERS });
@@ -54,7 +54,7 @@ impl Recording {
             return Err(RecordingError::NoServers);
         }
         self.spec.check().map_err(RecordingError::InvalidValue)?;
-        self.context.as_ref().map_or(Ok(()), |setting| setting.check())?;
+        self.context.as_ref().map_or(Ok(()), |run_context| run_context.check())?;
         self.check_order()?;
         for (index, (_, action)) in self.actions.iter().enumerate() {
             if let Err(error) = check_workload(action) {

@@ -2,7 +2,7 @@
 //!
 //! Replaying does not depend on it. It lets the recipient of a link see and start the sender's files.
 //!
-//! Invariant: a setting that was read is bounded in size, and its paths are normalized.
+//! Invariant: a context that was read is bounded in size, and its paths are normalized.
 
 use crate::compose::Files;
 use serde::{Deserialize, Serialize};

@@ -46,7 +46,7 @@ impl Recording {
     /// Serializes it as the JSON of a recording file.
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
-        let of_spec = if self.spec.containers.iter().any(|it| ListedServer::of(it).link.is_some()) {
+        let spec_version = if self.spec.containers.iter().any(|it| ListedServer::of(it).link.is_some()) {
             8
         } else if CreatePins::of(&self.spec) != CreatePins::default() {
             5
@@ -55,8 +55,8 @@ impl Recording {
         } else {
             1
         };
-        let of_actions = self.actions.iter().map(|(_, action)| recording_version(action));
-        let version = of_actions.fold(of_spec, u32::max);
+        let action_versions = self.actions.iter().map(|(_, action)| recording_version(action));
+        let version = action_versions.fold(spec_version, u32::max);
         match json.strip_suffix('}') {
             Some(fields) if 1 < version => format!(r#"{fields},"version":{version}}}"#),
             _ => json,
@@ -75,9 +75,9 @@ impl Recording {
         self.switched_link().or_else(built_in).unwrap_or_else(|| self.to_link())
     }
     fn switched_link(&self) -> Option<String> {
-        let setting = self.context.as_ref().filter(|it| !it.files.is_empty())?;
+        let run_context = self.context.as_ref().filter(|it| !it.files.is_empty())?;
         let lab =
-            serde_json::to_string(&SwitchedLab::identify(&self.spec, &setting.files)?).ok()?;
+            serde_json::to_string(&SwitchedLab::identify(&self.spec, &run_context.files)?).ok()?;
         let mut short = self.clone();
         short.context.as_mut()?.files = crate::compose::Files::new();
         short.link_without_spec(3, &format!(r#""switched":{lab}"#))
@@ -122,7 +122,7 @@ pub fn pack(json: &str) -> String {
     pack_version(1, json)
 }
 
-/// The JSON in a link of version 1, after its mark.
+/// The JSON in a link of version 1, after its URL prefix.
 pub fn unpack(text: &str) -> Result<Vec<u8>, RecordingError> {
     unpack_version(text, 1).map(|(_, json)| json)
 }
@@ -161,8 +161,8 @@ fn unpack_lines(packed: &str) -> Result<Vec<u8>, RecordingError> {
 }
 
 fn decode_payload(text: &str) -> Result<Vec<u8>, RecordingError> {
-    let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
-    let letters = text.split(|c| !letter(c)).next().unwrap_or_default();
+    let is_base64 = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '_');
+    let letters = text.split(|c| !is_base64(c)).next().unwrap_or_default();
     let packed = BASE64_URL_SAFE_NO_PAD.decode(letters).map_err(|_| RecordingError::Damaged)?;
     decompress_to_vec_zlib_with_limit(&packed, MAX_JSON_BYTES).map_err(|failed| {
         match failed.status {
@@ -194,7 +194,7 @@ struct RawRecording {
 }
 
 fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
-    let read: RawRecording = serde_json::from_slice(json).map_err(|why| parse_error(json, &why))?;
+    let read: RawRecording = serde_json::from_slice(json).map_err(|error| parse_error(json, &error))?;
     let RawRecording {
         version,
         spec,
@@ -223,7 +223,7 @@ fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
 }
 
 /// JSON that does not parse as a recording may be one of a newer version.
-fn parse_error(json: &[u8], why: &serde_json::Error) -> RecordingError {
+fn parse_error(json: &[u8], error: &serde_json::Error) -> RecordingError {
     #[derive(Deserialize)]
     struct Tagged {
         version: Option<u32>,
@@ -232,7 +232,7 @@ fn parse_error(json: &[u8], why: &serde_json::Error) -> RecordingError {
         seed: IgnoredAny,
     }
     let version = serde_json::from_slice::<Tagged>(json).ok().and_then(|tagged| tagged.version);
-    check_version(version).err().unwrap_or_else(|| RecordingError::NotARecording(why.to_string()))
+    check_version(version).err().unwrap_or_else(|| RecordingError::NotARecording(error.to_string()))
 }
 
 fn check_version(version: Option<u32>) -> Result<(), RecordingError> {

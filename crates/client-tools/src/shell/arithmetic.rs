@@ -29,13 +29,13 @@ fn evaluate(state: &mut ShellState, text: &str, depth: &mut u32) -> Option<i64> 
         evaluate(state, left, depth)?;
         return evaluate(state, right, depth);
     }
-    for (sign, step) in [("++", 1), ("--", -1)] {
-        if let Some(name) = text.strip_suffix(sign).filter(|name| is_name(name.trim())) {
+    for (operator, step) in [("++", 1), ("--", -1)] {
+        if let Some(name) = text.strip_suffix(operator).filter(|name| is_name(name.trim())) {
             let before = number(state, name.trim());
             state.set(name.trim(), before.wrapping_add(step).to_string());
             return Some(before);
         }
-        if let Some(name) = text.strip_prefix(sign).filter(|name| is_name(name.trim())) {
+        if let Some(name) = text.strip_prefix(operator).filter(|name| is_name(name.trim())) {
             let after = number(state, name.trim()).wrapping_add(step);
             state.set(name.trim(), after.to_string());
             return Some(after);
@@ -47,10 +47,10 @@ fn evaluate(state: &mut ShellState, text: &str, depth: &mut u32) -> Option<i64> 
     {
         let name = left.trim_end_matches(['+', '-', '*', '/', '%']).trim();
         if is_name(name) {
-            let sign = left.chars().last().filter(|sign| "+-*/%".contains(*sign));
+            let operator = left.chars().last().filter(|operator| "+-*/%".contains(*operator));
             let right = evaluate(state, right, depth)?;
-            let result = match sign {
-                Some(sign) => apply(&sign.to_string(), number(state, name), right)?,
+            let result = match operator {
+                Some(operator) => apply(&operator.to_string(), number(state, name), right)?,
                 None => right,
             };
             state.set(name, result.to_string());
@@ -101,11 +101,11 @@ impl Reader<'_> {
             self.position += 1;
         }
     }
-    fn eat(&mut self, sign: &str) -> bool {
+    fn eat(&mut self, operator: &str) -> bool {
         self.skip_spaces();
-        let there = self.text[self.position..].starts_with(sign.as_bytes());
-        self.position += if there { sign.len() } else { 0 };
-        there
+        let is_next = self.text[self.position..].starts_with(operator.as_bytes());
+        self.position += if is_next { operator.len() } else { 0 };
+        is_next
     }
     fn conditional(&mut self) -> Option<i64> {
         *self.depth += 1;
@@ -123,22 +123,22 @@ impl Reader<'_> {
         Some(if test == 0 { no } else { yes })
     }
     fn binary(&mut self, level: usize) -> Option<i64> {
-        let Some(signs) = LEVELS.get(level) else { return self.unary() };
+        let Some(operators) = LEVELS.get(level) else { return self.unary() };
         let mut left = self.binary(level + 1)?;
         loop {
             self.skip_spaces();
             let rest = &self.text[self.position..];
-            let fits = |sign: &&&str| {
+            let fits = |operator: &&&str| {
                 let longer = ["||", "&&", "<<", ">>"];
-                rest.starts_with(sign.as_bytes())
-                    && !(sign.len() == 1
+                rest.starts_with(operator.as_bytes())
+                    && !(operator.len() == 1
                         && longer
                             .iter()
-                            .any(|two| two.starts_with(**sign) && rest.starts_with(two.as_bytes())))
+                            .any(|two| two.starts_with(**operator) && rest.starts_with(two.as_bytes())))
             };
-            let Some(sign) = signs.iter().find(fits) else { return Some(left) };
-            self.position += sign.len();
-            left = apply(sign, left, self.binary(level + 1)?)?;
+            let Some(operator) = operators.iter().find(fits) else { return Some(left) };
+            self.position += operator.len();
+            left = apply(operator, left, self.binary(level + 1)?)?;
         }
     }
     fn unary(&mut self) -> Option<i64> {
@@ -156,13 +156,13 @@ impl Reader<'_> {
             _ => self.atom(),
         }
     }
-    fn signed(&mut self, of: fn(i64) -> i64) -> Option<i64> {
+    fn signed(&mut self, operation: fn(i64) -> i64) -> Option<i64> {
         self.position += 1;
         *self.depth += 1;
         if MAX_DEPTH < *self.depth {
             None
         } else {
-            self.unary().map(of).inspect(|_| *self.depth -= 1)
+            self.unary().map(operation).inspect(|_| *self.depth -= 1)
         }
     }
     fn atom(&mut self) -> Option<i64> {
@@ -192,9 +192,9 @@ impl Reader<'_> {
     }
 }
 
-fn apply(sign: &str, a: i64, b: i64) -> Option<i64> {
-    let truth = |is: bool| Some(i64::from(is));
-    match sign {
+fn apply(operator: &str, a: i64, b: i64) -> Option<i64> {
+    let truth = |condition: bool| Some(i64::from(condition));
+    match operator {
         "||" => truth(a != 0 || b != 0),
         "&&" => truth(a != 0 && b != 0),
         "|" => Some(a | b),

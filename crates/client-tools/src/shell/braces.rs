@@ -6,28 +6,28 @@ use crate::shell::replay_log::ShellFlow;
 
 /// Expands the braces in a word, such as `n{1..3}` or `{a,b}`.
 pub(super) fn braces(word: &Word) -> ShellFlow<Vec<Word>> {
-    let (mut open, mut done, mut bytes) = (vec![word.clone()], Vec::new(), 0);
-    while let Some(word) = open.pop() {
+    let (mut pending, mut expanded, mut bytes) = (vec![word.clone()], Vec::new(), 0);
+    while let Some(word) = pending.pop() {
         let first = word.0.iter().enumerate().find_map(|(at, part)| match part {
             WordPart::Text { text, quoted: false } => Some((at, text, braced(text)?)),
             _ => None,
         });
         let Some((at, text, (from, to, choices))) = first else {
-            done.push(word);
+            expanded.push(word);
             continue;
         };
         let choices = choices?;
-        check_words((done.len() + open.len() + choices.len()) as u64)?;
+        check_words((expanded.len() + pending.len() + choices.len()) as u64)?;
         for choice in choices.iter().rev() {
             let text = format!("{}{choice}{}", &text[..from], &text[to..]);
             let mut parts = word.0.clone();
             parts[at] = WordPart::Text { text, quoted: false };
             bytes += parts.iter().map(approximate_size).sum::<usize>();
             check_bytes(bytes)?;
-            open.push(Word(parts));
+            pending.push(Word(parts));
         }
     }
-    Ok(done)
+    Ok(expanded)
 }
 
 /// The approximate size of a copy in bytes, which is the same on every platform.

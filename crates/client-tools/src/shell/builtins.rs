@@ -71,10 +71,10 @@ impl Shell<'_> {
             }
             "shift" => {
                 let by = number().unwrap_or(1).unsigned_abs() as usize;
-                let there = by < self.state.args.len();
+                let has_enough = by < self.state.args.len();
                 let args = Arc::make_mut(&mut self.state.args);
                 args.drain(1..(1 + by).min(args.len()).max(1));
-                i32::from(!there)
+                i32::from(!has_enough)
             }
             "set" => {
                 self.set_options(words);
@@ -110,16 +110,16 @@ impl Shell<'_> {
                 0
             }
             "command" | "type" | "which" if name != "command" || first == "-v" || first == "-V" => {
-                let mut all = 0;
+                let mut exit_code = 0;
                 for word in words.iter().filter(|word| !word.starts_with('-')) {
                     if self.is_known(word) {
                         self.print_stdout(&format!("/usr/local/bin/{word}\n"))?
                     } else {
                         self.note_unsupported(word);
-                        all = 1
+                        exit_code = 1
                     }
                 }
-                all
+                exit_code
             }
             _ => return Ok(None),
         };
@@ -213,12 +213,12 @@ impl Shell<'_> {
 
     /// `read -r a b`: a line of the input, its last name taking the rest.
     pub(super) fn read_line(&mut self, words: &[String]) -> ShellFlow<i32> {
-        let (mut names, mut array) = (Vec::new(), false);
+        let (mut names, mut is_array) = (Vec::new(), false);
         let mut words = words.iter();
         while let Some(word) = words.next() {
             match word.strip_prefix('-') {
                 Some(flags) => {
-                    array |= flags.contains('a');
+                    is_array |= flags.contains('a');
                     if flags.contains(['n', 'd', 'u', 'N']) {
                         self.note_unsupported(&format!("read {word}"));
                     }
@@ -235,34 +235,34 @@ impl Shell<'_> {
         let input = self.state.input.clone();
         let (line, rest) = input.split_once('\n').unwrap_or((&input, ""));
         self.charge_steps(line.len() / 64 + rest.len() / super::budget::COPIED_BYTES_PER_STEP)?;
-        let ended = !input.contains('\n') && (self.interactive || input.is_empty());
+        let is_at_eof = !input.contains('\n') && (self.interactive || input.is_empty());
         if !self.state.has_endless_input() {
             self.state.input = rest.into();
         }
-        let between = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
-        let is_between = |letter: char| between.contains(letter);
-        let mut left =
-            line.trim_matches(|letter: char| letter.is_whitespace() && is_between(letter));
-        if array {
+        let separators = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
+        let is_separator = |letter: char| separators.contains(letter);
+        let mut remaining =
+            line.trim_matches(|letter: char| letter.is_whitespace() && is_separator(letter));
+        if is_array {
             let values =
-                left.split(is_between).filter(|word| !word.is_empty()).map(str::to_owned).collect();
+                remaining.split(is_separator).filter(|word| !word.is_empty()).map(str::to_owned).collect();
             let variable = super::state::Variable { values: Arc::new(values), exported: false };
             Arc::make_mut(&mut self.state.variables).insert(names.remove(0), variable);
-            return Ok(i32::from(ended));
+            return Ok(i32::from(is_at_eof));
         }
         for (at, name) in names.iter().enumerate() {
-            let value = match left.find(is_between).filter(|_| at + 1 < names.len()) {
+            let value = match remaining.find(is_separator).filter(|_| at + 1 < names.len()) {
                 Some(end) => {
-                    let value = &left[..end];
-                    let after = left[end..].chars().next().map_or(0, char::len_utf8);
-                    left = left[end + after..]
-                        .trim_start_matches(|c: char| c.is_whitespace() && is_between(c));
+                    let value = &remaining[..end];
+                    let after = remaining[end..].chars().next().map_or(0, char::len_utf8);
+                    remaining = remaining[end + after..]
+                        .trim_start_matches(|c: char| c.is_whitespace() && is_separator(c));
                     value
                 }
-                None => std::mem::take(&mut left),
+                None => std::mem::take(&mut remaining),
             };
             self.state.set(name, value.to_owned());
         }
-        Ok(i32::from(ended))
+        Ok(i32::from(is_at_eof))
     }
 }

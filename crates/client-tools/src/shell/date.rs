@@ -42,14 +42,14 @@ impl Shell<'_> {
     pub(super) fn date(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
         let now = self.now()?;
         // `-Iseconds`: the only short option whose value may be missing.
-        let iso = |word: &String| match word.strip_prefix("-I") {
+        let to_long_form = |word: &String| match word.strip_prefix("-I") {
             Some("") => "--iso-8601".to_owned(),
-            Some(how) => format!("--iso-8601={how}"),
+            Some(precision) => format!("--iso-8601={precision}"),
             None => word.clone(),
         };
-        let words: Vec<String> = words.iter().map(iso).collect();
-        let (options, others) = split(&words, "dsr");
-        let (mut at, mut format) = (now, others.iter().find_map(|word| word.strip_prefix('+')));
+        let words: Vec<String> = words.iter().map(to_long_form).collect();
+        let (options, operands) = split(&words, "dsr");
+        let (mut at, mut format) = (now, operands.iter().find_map(|word| word.strip_prefix('+')));
         for (option, value) in options {
             match (option, value) {
                 ('u', _) | ('-', "utc" | "universal") | ('d', "now") => {}
@@ -77,8 +77,8 @@ fn strftime(at: Time, format: &str) -> String {
     let month_name = MONTHS[usize::from(month) - 1];
     let weekday = utc.weekday().number_days_from_sunday();
     let day_name = DAYS[usize::from(weekday)];
-    let half = if hour < 12 { "AM" } else { "PM" };
-    let of_twelve = (hour + 11) % 12 + 1;
+    let am_pm = if hour < 12 { "AM" } else { "PM" };
+    let hour12 = (hour + 11) % 12 + 1;
     let mut text = String::new();
     let mut letters = format.chars();
     while let Some(letter) = letters.next() {
@@ -94,8 +94,8 @@ fn strftime(at: Time, format: &str) -> String {
             Some('e') => write!(text, "{day:2}"),
             Some('j') => write!(text, "{:03}", utc.ordinal()),
             Some('H') => write!(text, "{hour:02}"),
-            Some('I') => write!(text, "{of_twelve:02}"),
-            Some('p') => write!(text, "{half}"),
+            Some('I') => write!(text, "{hour12:02}"),
+            Some('p') => write!(text, "{am_pm}"),
             Some('M') => write!(text, "{minute:02}"),
             Some('S') => write!(text, "{second:02}"),
             Some('s') => write!(text, "{seconds}"),

@@ -37,8 +37,8 @@ impl Shell<'_> {
 
     /// Starts the programs of supervisord's configuration; false if there is none. It does not restart them.
     fn supervise(&mut self, words: &[String]) -> ShellFlow<bool> {
-        let named = words.windows(2).find(|two| two[0] == "-c" || two[0] == "--configuration");
-        let mut paths = named.map(|two| two[1].as_str()).into_iter().chain(SUPERVISOR_FILES);
+        let config_option = words.windows(2).find(|two| two[0] == "-c" || two[0] == "--configuration");
+        let mut paths = config_option.map(|two| two[1].as_str()).into_iter().chain(SUPERVISOR_FILES);
         let main = paths.find_map(|path| self.state.read(path)).unwrap_or_default();
         let is_included = |path: &str| {
             path.starts_with("/etc/supervisor/conf.d/") || path.starts_with("/etc/supervisord.d/")
@@ -53,9 +53,9 @@ impl Shell<'_> {
             self.eval(command)?;
             self.replay_log.has_supervisor |= *restarts && servers < self.state.servers;
         }
-        let stays = words.iter().any(|word| word == "-n" || word == "--nodaemon")
+        let is_foreground = words.iter().any(|word| word == "-n" || word == "--nodaemon")
             || text.replace(' ', "").contains("\nnodaemon=true");
-        if stays && !commands.is_empty() {
+        if is_foreground && !commands.is_empty() {
             self.syscall(Syscall::BlockForever)?;
         }
         Ok(!commands.is_empty())

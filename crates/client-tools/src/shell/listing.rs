@@ -11,14 +11,14 @@ use std::collections::BTreeSet;
 impl Shell<'_> {
     /// Every file and folder below a folder, as a relative path.
     fn paths_below(&mut self, folder: &str) -> ShellFlow<BTreeSet<String>> {
-        let inside = format!("{}/", self.state.absolute_path(folder).trim_end_matches('/'));
+        let prefix = format!("{}/", self.state.absolute_path(folder).trim_end_matches('/'));
         let all = self.state.files.keys().chain(self.state.folders.iter());
         let with_parents = |path: &str| {
             let ends = path.match_indices('/').map(|(at, _)| at).chain([path.len()]);
             ends.map(|end| path[..end].to_owned()).collect::<Vec<_>>()
         };
         let paths: BTreeSet<String> =
-            all.filter_map(|path| path.strip_prefix(&inside)).flat_map(with_parents).gather();
+            all.filter_map(|path| path.strip_prefix(&prefix)).flat_map(with_parents).gather();
         self.charge_steps(paths.len() / 8).map(|()| paths)
     }
 

@@ -65,10 +65,10 @@ impl Shell<'_> {
         self.in_subshell(|shell| {
             let (mut file, mut targets, mut words) =
                 (Makefile::default(), Vec::new(), words.iter());
-            let mut named = None;
+            let mut file_option = None;
             while let Some(word) = words.next() {
                 match word.split_once('=') {
-                    _ if word == "-f" => named = words.next().map(String::as_str),
+                    _ if word == "-f" => file_option = words.next().map(String::as_str),
                     _ if word.starts_with('-') => return shell.make_unsupported(word),
                     Some((name, value)) => {
                         file.variables.insert(name.into(), value.into());
@@ -78,7 +78,7 @@ impl Shell<'_> {
                 }
             }
             let Some(path) =
-                named.or(FILE_NAMES.into_iter().find(|path| shell.state.read(path).is_some()))
+                file_option.or(FILE_NAMES.into_iter().find(|path| shell.state.read(path).is_some()))
             else {
                 return shell.make_error("No targets specified and no makefile found.  Stop.");
             };

@@ -230,7 +230,7 @@ impl ScriptRun {
         let status = shell.state.status;
         self.last_state = ShellSession::of(&shell.state);
         match stop {
-            Err(ShellStop::Syscall(ask)) => Pause::Syscall(ask),
+            Err(ShellStop::Syscall(syscall)) => Pause::Syscall(syscall),
             Err(ShellStop::Exceeded(_) | ShellStop::TimedOut) => Pause::LimitExceeded,
             Err(ShellStop::Exit(code) | ShellStop::Return(code)) => Pause::Ended(code),
             Ok(()) | Err(ShellStop::Break(_) | ShellStop::Continue(_)) => Pause::Ended(status),

@@ -49,17 +49,17 @@ impl OutputPart {
 
 fn not_simulated(lang: Lang, what: &str) -> String {
     let name = what.split(' ').next().unwrap_or(what);
-    let instead = ALTERNATIVES
+    let alternative_id = ALTERNATIVES
         .iter()
         .find(|(names, _)| names.contains(&name))
         .map_or("shell-there-is", |(_, id)| id);
-    format!("{} {}", text(lang, "shell-not-here", &[("line", what.into())]), word(lang, instead))
+    format!("{} {}", text(lang, "shell-not-here", &[("line", what.into())]), word(lang, alternative_id))
 }
 
 fn message(lang: Lang, id: &str, pairs: &[(&str, String)]) -> String {
     let args: Vec<(&str, Arg)> =
         pairs.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
-    let part = |id: String| Some(text(lang, &id, &args)).filter(|said| *said != id);
+    let optional_text = |id: String| Some(text(lang, &id, &args)).filter(|translated| *translated != id);
     let place = pairs
         .iter()
         .find(|(name, place)| *name == "place" && !place.is_empty())
@@ -67,8 +67,8 @@ fn message(lang: Lang, id: &str, pairs: &[(&str, String)]) -> String {
     let sentences = [
         place,
         Some(text(lang, id, &args)),
-        part(format!("{id}.meaning")),
-        part(format!("{id}.fix")),
+        optional_text(format!("{id}.meaning")),
+        optional_text(format!("{id}.fix")),
     ];
     sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }

@@ -22,8 +22,8 @@ impl Shell<'_> {
                 return;
             }
         }
-        let zero = self.state.args.first().cloned().unwrap_or_default();
-        self.state.args = Arc::new(std::iter::once(zero).chain(words.iter().cloned()).collect());
+        let script_name = self.state.args.first().cloned().unwrap_or_default();
+        self.state.args = Arc::new(std::iter::once(script_name).chain(words.iter().cloned()).collect());
     }
 
     fn set_option(&mut self, name: &str, on: bool) {

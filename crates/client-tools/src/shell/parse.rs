@@ -90,15 +90,15 @@ impl Parser<'_> {
         let token = self.next()?;
         Ok(self.lookahead.insert(token))
     }
-    fn eat_operator(&mut self, sign: &str) -> ParseResult<bool> {
-        let there = matches!(self.peek()?, ShellToken::Operator(next) if *next == sign);
-        if there {
+    fn eat_operator(&mut self, operator: &str) -> ParseResult<bool> {
+        let is_next = matches!(self.peek()?, ShellToken::Operator(next) if *next == operator);
+        if is_next {
             self.lookahead = None;
         }
-        Ok(there)
+        Ok(is_next)
     }
-    fn expect_operator(&mut self, sign: &str) -> ParseResult<()> {
-        if self.eat_operator(sign)? { Ok(()) } else { Err(SyntaxError) }
+    fn expect_operator(&mut self, operator: &str) -> ParseResult<()> {
+        if self.eat_operator(operator)? { Ok(()) } else { Err(SyntaxError) }
     }
     fn skip_newlines(&mut self) -> ParseResult<()> {
         while self.eat_operator("\n")? {}
@@ -106,11 +106,11 @@ impl Parser<'_> {
     }
     /// Consumes the next word if it is this keyword, and returns whether it was.
     fn eat_keyword(&mut self, word: &str) -> ParseResult<bool> {
-        let there = matches!(self.peek()?, ShellToken::Word(next) if next.literal() == Some(word));
-        if there {
+        let is_next = matches!(self.peek()?, ShellToken::Word(next) if next.literal() == Some(word));
+        if is_next {
             self.lookahead = None;
         }
-        Ok(there)
+        Ok(is_next)
     }
     fn expect(&mut self, word: &str) -> ParseResult<()> {
         if self.eat_keyword(word)? { Ok(()) } else { Err(SyntaxError) }
@@ -140,7 +140,7 @@ impl Parser<'_> {
         let first = self.pipeline()?;
         let mut rest = Vec::new();
         loop {
-            let then = if self.eat_operator("&&")? {
+            let connector = if self.eat_operator("&&")? {
                 Connector::IfTrue
             } else if self.eat_operator("||")? {
                 Connector::IfFalse
@@ -148,14 +148,14 @@ impl Parser<'_> {
                 break;
             };
             self.skip_newlines()?;
-            rest.push((then, self.pipeline()?));
+            rest.push((connector, self.pipeline()?));
         }
         let background = self.eat_operator("&")?;
-        let ended = match self.peek()? {
+        let is_terminated = match self.peek()? {
             ShellToken::End | ShellToken::Operator("\n" | ";" | ")" | ";;" | ";;&") => true,
             _ => background,
         };
-        if ended { Ok(AndOrList { first, rest, background }) } else { Err(SyntaxError) }
+        if is_terminated { Ok(AndOrList { first, rest, background }) } else { Err(SyntaxError) }
     }
 
     fn pipeline(&mut self) -> ParseResult<Pipeline> {
@@ -172,8 +172,8 @@ impl Parser<'_> {
         self.lexer.enter()?;
         self.peek()?;
         let line = if self.lexer.is_procedure { self.lexer.token_line } else { 0 };
-        let what = match self.compound()? {
-            Some(what) => what,
+        let command_kind = match self.compound()? {
+            Some(command_kind) => command_kind,
             None => return self.simple(line),
         };
         self.lexer.depth -= 1;
@@ -181,7 +181,7 @@ impl Parser<'_> {
         while let Some(redirect) = self.redirect()? {
             redirects.push(redirect);
         }
-        Ok(ShellCommand { kind: what, redirects, line })
+        Ok(ShellCommand { kind: command_kind, redirects, line })
     }
 
     fn compound(&mut self) -> ParseResult<Option<CommandKind>> {
@@ -196,7 +196,7 @@ impl Parser<'_> {
         }
         let ShellToken::Word(word) = self.peek()? else { return Ok(None) };
         let word = word.literal().unwrap_or_default().to_owned();
-        let what = match word.as_str() {
+        let command_kind = match word.as_str() {
             "{" => self.group()?,
             "if" => self.condition()?,
             "while" | "until" => {
@@ -223,7 +223,7 @@ impl Parser<'_> {
             }
             _ => return Ok(None),
         };
-        Ok(Some(what))
+        Ok(Some(command_kind))
     }
 
     fn group(&mut self) -> ParseResult<CommandKind> {
@@ -318,7 +318,7 @@ impl Parser<'_> {
             match self.next()? {
                 ShellToken::End => return Err(SyntaxError),
                 ShellToken::Operator("\n") => {}
-                ShellToken::Operator(sign) => words.push(Word::plain(sign)),
+                ShellToken::Operator(operator) => words.push(Word::plain(operator)),
                 ShellToken::Word(word) if word.literal() == Some("]]") => {
                     return Ok(CommandKind::Test(words));
                 }
@@ -343,7 +343,7 @@ impl Parser<'_> {
 
     fn simple(&mut self, line: u32) -> ParseResult<ShellCommand> {
         let (mut assigns, mut words, mut redirects) = (Vec::new(), Vec::new(), Vec::new());
-        let mut places = Vec::new();
+        let mut word_spans = Vec::new();
         loop {
             if let Some(redirect) = self.redirect()? {
                 redirects.push(redirect);
@@ -351,7 +351,7 @@ impl Parser<'_> {
             }
             let ShellToken::Word(_) = self.peek()? else { break };
             let ShellToken::Word(word) = self.next()? else { break };
-            places.extend(
+            word_spans.extend(
                 self.lexer.outline.as_ref().map(|_| self.lexer.token_start..self.lexer.position),
             );
             if words.is_empty()
@@ -377,9 +377,9 @@ impl Parser<'_> {
             if is_first && self.eat_operator("(")? {
                 self.expect_operator(")")?;
                 let name = words.remove(0).literal().ok_or(SyntaxError)?.to_owned();
-                let what = self.function(name)?;
+                let command_kind = self.function(name)?;
                 self.lexer.depth -= 1;
-                return Ok(ShellCommand { kind: what, redirects, line });
+                return Ok(ShellCommand { kind: command_kind, redirects, line });
             }
         }
         if assigns.is_empty() && words.is_empty() && redirects.is_empty() {
@@ -387,7 +387,7 @@ impl Parser<'_> {
         }
         self.lexer.depth -= 1;
         if let Some(outline) = &mut self.lexer.outline {
-            outline.commands.push(places);
+            outline.commands.push(word_spans);
         }
         Ok(ShellCommand { kind: CommandKind::Simple { assigns, words }, redirects, line })
     }
@@ -408,16 +408,16 @@ impl Parser<'_> {
         let name = name.to_owned();
         if value.is_empty() && word.0.len() == 1 && self.lexer.peek() == Some('(') {
             self.lexer.position += 1;
-            let mut many = Vec::new();
+            let mut elements = Vec::new();
             loop {
                 match self.next()? {
-                    ShellToken::Word(word) => many.push(word),
+                    ShellToken::Word(word) => elements.push(word),
                     ShellToken::Operator("\n") => {}
                     ShellToken::Operator(")") => break,
                     ShellToken::Operator(_) | ShellToken::End => return Err(SyntaxError),
                 }
             }
-            return Ok(Some(Assign { name, index, append, value: AssignedValue::Array(many) }));
+            return Ok(Some(Assign { name, index, append, value: AssignedValue::Array(elements) }));
         }
         let first = WordPart::Text { text: value.to_owned(), quoted: false };
         let parts = std::iter::once(first).chain(word.0[1..].iter().cloned()).collect();
@@ -433,20 +433,20 @@ impl Parser<'_> {
             stream = Some(number);
             self.lookahead = None;
         }
-        let ShellToken::Operator(sign) = *self.peek()? else { return Ok(None) };
-        let default = u8::from(!sign.starts_with('<'));
-        if !sign.contains(['<', '>']) {
+        let ShellToken::Operator(operator) = *self.peek()? else { return Ok(None) };
+        let default_stream = u8::from(!operator.starts_with('<'));
+        if !operator.contains(['<', '>']) {
             return Ok(None);
         }
         self.lookahead = None;
-        let kind = match sign {
-            "<<" | "<<-" => RedirectKind::HereDocument(self.lexer.here_document(sign == "<<-")?),
+        let kind = match operator {
+            "<<" | "<<-" => RedirectKind::HereDocument(self.lexer.here_document(operator == "<<-")?),
             _ => {
                 let ShellToken::Word(mut word) = self.next()? else { return Err(SyntaxError) };
                 let is_stream = word.literal().is_none_or(|text| {
                     text == "-" || text.bytes().all(|digit| digit.is_ascii_digit())
                 });
-                match sign {
+                match operator {
                     "<" => RedirectKind::Input(word),
                     "<<<" => {
                         word.0.push(WordPart::Text { text: "\n".into(), quoted: true });
@@ -454,20 +454,20 @@ impl Parser<'_> {
                     }
                     ">&" | "<&" if is_stream => RedirectKind::Duplicate(word),
                     _ => {
-                        let both_streams = sign.starts_with('&') || sign == ">&";
-                        RedirectKind::Output { word, append: sign.ends_with(">>"), both_streams }
+                        let both_streams = operator.starts_with('&') || operator == ">&";
+                        RedirectKind::Output { word, append: operator.ends_with(">>"), both_streams }
                     }
                 }
             }
         };
-        Ok(Some(Redirect { stream: stream.unwrap_or(default), kind }))
+        Ok(Some(Redirect { stream: stream.unwrap_or(default_stream), kind }))
     }
 }
 
 /// `name[$index]=value`, if the word is that.
 fn element_assignment(word: &Word) -> Option<Assign> {
-    let split = |at: usize, sign: &str| match word.0.get(at)? {
-        WordPart::Text { text, quoted: false } => text.split_once(sign),
+    let split = |at: usize, operator: &str| match word.0.get(at)? {
+        WordPart::Text { text, quoted: false } => text.split_once(operator),
         _ => None,
     };
     let (name, first) = split(0, "[").filter(|(name, _)| is_name(name))?;

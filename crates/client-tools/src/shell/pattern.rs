@@ -35,41 +35,41 @@ impl Glob {
 
     /// Whether the whole text matches. It backtracks only to the last star.
     pub(super) fn matches(&self, text: &str) -> bool {
-        let (mut signs, mut rest) = (&self.chars[..], text.chars());
-        let mut star = None;
+        let (mut pattern, mut rest) = (&self.chars[..], text.chars());
+        let mut last_star = None;
         while let Some(letter) = rest.clone().next() {
             // A set may be read to the pattern's end.
-            if !self.charge(if signs.first() == Some(&'[') { signs.len() } else { 1 }) {
+            if !self.charge(if pattern.first() == Some(&'[') { pattern.len() } else { 1 }) {
                 return false;
             }
-            if let ['*', after @ ..] = signs {
-                (signs, star) = (after, Some((after, rest.clone())));
-            } else if let Some(len) = match_element(signs, letter) {
-                signs = &signs[len..];
+            if let ['*', after @ ..] = pattern {
+                (pattern, last_star) = (after, Some((after, rest.clone())));
+            } else if let Some(len) = match_element(pattern, letter) {
+                pattern = &pattern[len..];
                 rest.next();
-            } else if let Some((after, from)) = &mut star {
+            } else if let Some((after, from)) = &mut last_star {
                 from.next();
-                (signs, rest) = (after, from.clone());
+                (pattern, rest) = (after, from.clone());
             } else {
                 return false;
             }
         }
-        let stars = signs.iter().take_while(|sign| **sign == '*').count();
-        self.charge(stars) && stars == signs.len()
+        let stars = pattern.iter().take_while(|symbol| **symbol == '*').count();
+        self.charge(stars) && stars == pattern.len()
     }
 
-    /// Removes a matching prefix of `text`, or a suffix if `back` is set. `long` selects the longest match instead of
+    /// Removes a matching prefix of `text`, or a suffix if `is_suffix`. `is_longest` picks the longest match instead of
     /// the shortest.
-    pub(super) fn strip_affix<'a>(&self, text: &'a str, back: bool, long: bool) -> &'a str {
-        let mut places: Vec<usize> =
+    pub(super) fn strip_affix<'a>(&self, text: &'a str, is_suffix: bool, is_longest: bool) -> &'a str {
+        let mut boundaries: Vec<usize> =
             text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
         // The shortest part to cut comes first, or the longest.
-        if back != long {
-            places.reverse();
+        if is_suffix != is_longest {
+            boundaries.reverse();
         }
-        let fits = |at: &&usize| self.matches(if back { &text[**at..] } else { &text[..**at] });
-        match places.iter().find(fits) {
-            Some(&at) if back => &text[..at],
+        let fits = |at: &&usize| self.matches(if is_suffix { &text[**at..] } else { &text[..**at] });
+        match boundaries.iter().find(fits) {
+            Some(&at) if is_suffix => &text[..at],
             Some(&at) => &text[at..],
             None => text,
         }
@@ -107,7 +107,7 @@ fn match_element(pattern: &[char], letter: char) -> Option<usize> {
         ['?', ..] => Some(1),
         ['\\', next, ..] => (*next == letter).then_some(2),
         ['[', ..] => match match_bracket(pattern, letter) {
-            Some((len, there)) => there.then_some(len),
+            Some((len, is_member)) => is_member.then_some(len),
             None => (letter == '[').then_some(1),
         },
         [next, ..] => (*next == letter).then_some(1),
@@ -120,14 +120,14 @@ fn match_element(pattern: &[char], letter: char) -> Option<usize> {
 pub(super) fn match_bracket(pattern: &[char], letter: char) -> Option<(usize, bool)> {
     let negated = matches!(pattern.get(1), Some('!' | '^'));
     let mut at = 1 + usize::from(negated);
-    let (first, mut there) = (at, false);
+    let (first, mut is_member) = (at, false);
     loop {
         match *pattern.get(at)? {
-            ']' if first < at => return Some((at + 1, there != negated)),
+            ']' if first < at => return Some((at + 1, is_member != negated)),
             '[' if pattern.get(at + 1) == Some(&':') => {
                 let end = (at + 2..pattern.len()).find(|&end| pattern[end] == ':')?;
                 let class: String = pattern[at + 2..end].iter().collect();
-                there |= match class.as_str() {
+                is_member |= match class.as_str() {
                     "digit" => letter.is_ascii_digit(),
                     "alpha" => letter.is_alphabetic(),
                     "alnum" => letter.is_alphanumeric(),
@@ -147,14 +147,14 @@ pub(super) fn match_bracket(pattern: &[char], letter: char) -> Option<(usize, bo
                 } else {
                     from
                 };
-                let range = pattern.get(at + 1) == Some(&'-') && pattern.get(at + 2) != Some(&']');
-                let to = if range {
+                let is_range = pattern.get(at + 1) == Some(&'-') && pattern.get(at + 2) != Some(&']');
+                let to = if is_range {
                     at += 2;
                     *pattern.get(at)?
                 } else {
                     from
                 };
-                there |= (from..=to).contains(&letter);
+                is_member |= (from..=to).contains(&letter);
                 at += 1;
             }
         }

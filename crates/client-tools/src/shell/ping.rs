@@ -13,11 +13,11 @@ pub(super) const IPUTILS: &str = "/usr/share/doc/iputils-ping/copyright";
 impl Shell<'_> {
     /// Runs `ping` and returns its exit code, which is 0 if there was any reply.
     pub(super) fn ping(&mut self, words: &[String]) -> ShellFlow<i32> {
-        let (options, others) = split(words, "cswWiItpm");
+        let (options, operands) = split(words, "cswWiItpm");
         let quiet = options.iter().any(|(option, _)| *option == 'q');
         let count = options.iter().find(|(option, _)| *option == 'c');
         let count: Option<u64> = count.and_then(|(_, count)| count.parse().ok());
-        let host = others.first().copied().unwrap_or_default();
+        let host = operands.first().copied().unwrap_or_default();
         let Some(address) = self.resolve(host)? else {
             self.print_error(&format!("ping: bad address '{host}'\n"))?;
             return Ok(1);
@@ -30,16 +30,16 @@ impl Shell<'_> {
             (": 56 data bytes", "seq")
         };
         self.print_stdout(&format!("PING {host} ({address}){size}\n"))?;
-        let (mut sent, mut took) = (0, Vec::new());
+        let (mut sent, mut round_trips) = (0, Vec::new());
         while count.is_none_or(|count| sent < count) {
             if 0 < sent {
                 self.syscall(Syscall::Sleep(Millis(1000)))?;
             }
-            let asked = self.now()?;
-            let there = self.syscall(Syscall::Ping(address.clone()))? == SyscallResult::Done(true);
-            if there {
-                let millis = self.now()?.micros_since(asked) as f64 / 1000.0;
-                took.push(millis);
+            let sent_at = self.now()?;
+            let has_reply = self.syscall(Syscall::Ping(address.clone()))? == SyscallResult::Done(true);
+            if has_reply {
+                let millis = self.now()?.micros_since(sent_at) as f64 / 1000.0;
+                round_trips.push(millis);
                 let number = sent + u64::from(is_iputils);
                 let line = format!(
                     "64 bytes from {address}: {counter}={number} ttl=64 time={millis:.3} ms\n"
@@ -49,18 +49,18 @@ impl Shell<'_> {
             sent += 1;
             self.charge_steps(1)?;
         }
-        let lost = (sent - took.len() as u64) * 100 / sent.max(1);
+        let loss_percent = (sent - round_trips.len() as u64) * 100 / sent.max(1);
         self.print_stdout(&format!(
-            "\n--- {host} ping statistics ---\n{sent} packets transmitted, {} {}received, {lost}% packet loss\n", took.len(), if is_iputils { "" } else { "packets " }
+            "\n--- {host} ping statistics ---\n{sent} packets transmitted, {} {}received, {loss_percent}% packet loss\n", round_trips.len(), if is_iputils { "" } else { "packets " }
         ))?;
-        if !took.is_empty() {
-            let least = took.iter().copied().fold(f64::MAX, f64::min);
-            let (most, sum) = (took.iter().copied().fold(0.0, f64::max), took.iter().sum::<f64>());
-            let mean = sum / took.len() as f64;
+        if !round_trips.is_empty() {
+            let fastest = round_trips.iter().copied().fold(f64::MAX, f64::min);
+            let (slowest, sum) = (round_trips.iter().copied().fold(0.0, f64::max), round_trips.iter().sum::<f64>());
+            let mean = sum / round_trips.len() as f64;
             self.print_stdout(&format!(
-                "round-trip min/avg/max = {least:.3}/{mean:.3}/{most:.3} ms\n"
+                "round-trip min/avg/max = {fastest:.3}/{mean:.3}/{slowest:.3} ms\n"
             ))?;
         }
-        Ok(i32::from(took.is_empty()))
+        Ok(i32::from(round_trips.is_empty()))
     }
 }

@@ -5,8 +5,8 @@ use super::syntax::unescaped;
 use crate::shell::replay_log::ShellFlow;
 
 /// The output of `echo`. In `sh` it always interprets backslash escapes, and in bash only with `-e`.
-pub(super) fn echo(mut words: &[String], bash: bool) -> String {
-    let (mut newline, mut escapes) = (true, !bash);
+pub(super) fn echo(mut words: &[String], is_bash: bool) -> String {
+    let (mut newline, mut escapes) = (true, !is_bash);
     while let [first, rest @ ..] = words {
         let flags = first.strip_prefix('-').filter(|flags| !flags.is_empty());
         match flags {
@@ -106,8 +106,8 @@ fn format_once(format: &str, words: &mut &[String]) -> ShellFlow<String> {
 
 /// Formats one conversion, such as `%-10s`, `%02d` or `%.2f`.
 fn padded(flags: &str, letter: &str, word: &str) -> ShellFlow<String> {
-    let (width, digits) = flags.split_once('.').unwrap_or((flags, ""));
-    let digits: Option<usize> = digits.parse().ok();
+    let (width, precision) = flags.split_once('.').unwrap_or((flags, ""));
+    let precision: Option<usize> = precision.parse().ok();
     let number = || word.trim().parse::<f64>().unwrap_or(0.0);
     let integer = || word.trim().parse().unwrap_or_else(|_| number() as i64);
     let text = match letter {
@@ -115,16 +115,16 @@ fn padded(flags: &str, letter: &str, word: &str) -> ShellFlow<String> {
         "x" => format!("{:x}", integer()),
         "X" => format!("{:X}", integer()),
         "o" => format!("{:o}", integer()),
-        "f" | "g" | "e" => format!("{:.*}", checked_width(digits.unwrap_or(6))?, number()),
+        "f" | "g" | "e" => format!("{:.*}", checked_width(precision.unwrap_or(6))?, number()),
         "c" => word.chars().take(1).collect(),
         "b" => escaped(word),
         "q" => format!("'{word}'"),
-        _ => word.chars().take(digits.unwrap_or(usize::MAX)).collect(),
+        _ => word.chars().take(precision.unwrap_or(usize::MAX)).collect(),
     };
-    let left = width.contains('-');
-    let zero = width.trim_start_matches(['-', '+', ' ']).starts_with('0') && letter != "s";
+    let aligns_left = width.contains('-');
+    let pads_with_zeros = width.trim_start_matches(['-', '+', ' ']).starts_with('0') && letter != "s";
     let width = checked_width(width.trim_start_matches(['-', '+', ' ', '0']).parse().unwrap_or(0))?;
-    Ok(match (left, zero) {
+    Ok(match (aligns_left, pads_with_zeros) {
         (true, _) => format!("{text:width$}"),
         (_, true) => format!("{text:0>width$}"),
         _ => format!("{text:>width$}"),

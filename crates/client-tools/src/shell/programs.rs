@@ -125,9 +125,9 @@ impl Shell<'_> {
         if self.launch(name, words)? {
             return Ok(());
         }
-        if let Some((_, own)) = WRAPPERS.iter().find(|(wrapper, _)| *wrapper == name) {
+        if let Some((_, operand_count)) = WRAPPERS.iter().find(|(wrapper, _)| *wrapper == name) {
             let start = words.iter().take_while(|word| word.starts_with('-')).count();
-            let inner = words.get(start + own..).unwrap_or_default();
+            let inner = words.get(start + operand_count..).unwrap_or_default();
             if name == "time" {
                 return self.call(inner);
             }
@@ -285,15 +285,15 @@ impl Shell<'_> {
 
     /// `sh -c "..." name words`, `sh file words`, `sh < file`
     fn shell(&mut self, name: &str, words: &[String]) -> ShellFlow<()> {
-        let (mut command, mut stops, mut at) = (false, false, 0);
+        let (mut has_command, mut exits_on_error, mut at) = (false, false, 0);
         while let Some(flags) = words.get(at).and_then(|word| word.strip_prefix(['-', '+'])) {
             at += 1;
             if flags == "-" {
                 break;
             }
             if !flags.starts_with('-') {
-                command |= flags.contains('c');
-                stops |= flags.contains('e');
+                has_command |= flags.contains('c');
+                exits_on_error |= flags.contains('e');
                 if flags.contains(['u', 'o', 'O', 'n']) {
                     self.note_unsupported(&format!("{name} -{flags}"));
                 }
@@ -309,11 +309,11 @@ impl Shell<'_> {
                 return self.syscall(Syscall::BlockForever).map(drop);
             }
             let text = self.take_input();
-            return self.run_text(&text, name, vec![name.into()], stops);
+            return self.run_text(&text, name, vec![name.into()], exits_on_error);
         };
-        if command {
+        if has_command {
             let args = if more.is_empty() { vec![name.to_owned()] } else { more.to_vec() };
-            return self.run_text(first, name, args, stops);
+            return self.run_text(first, name, args, exits_on_error);
         }
         let Some(text) = self.state.read(first) else {
             self.note_unsupported(&format!("{name} {first}"));
@@ -322,7 +322,7 @@ impl Shell<'_> {
             return Ok(());
         };
         let text = self.script_text(first, &text);
-        self.run_text(&text, name, rest.to_vec(), stops)
+        self.run_text(&text, name, rest.to_vec(), exits_on_error)
     }
 
     /// Runs a script in a child shell.
@@ -331,7 +331,7 @@ impl Shell<'_> {
         text: &str,
         shell: &str,
         args: Vec<String>,
-        stops: bool,
+        exits_on_error: bool,
     ) -> ShellFlow<()> {
         self.charge_steps(1 + text.len() / 256)?;
         self.check_call_depth()?;
@@ -351,7 +351,7 @@ impl Shell<'_> {
                 let id = inner.user().1.to_string();
                 ["UID", "EUID"].into_iter().for_each(|name| inner.state.set(name, id.clone()));
             }
-            inner.state.errexit = stops;
+            inner.state.errexit = exits_on_error;
             inner.state.in_condition = false;
             if inner.interactive {
                 let state = &mut inner.state;
@@ -392,8 +392,8 @@ impl Shell<'_> {
             self.state.has_endless_input() && words.iter().all(|it| it != "--cluster");
         let input =
             if is_cut_short { self.take_input() } else { self.state.input.clone() }.to_string();
-        let ask = Syscall::Cli { argv: words.to_vec(), input, password, to_terminal };
-        if let SyscallResult::Ended { code, stdout, stderr } = self.syscall(ask)? {
+        let request = Syscall::Cli { argv: words.to_vec(), input, password, to_terminal };
+        if let SyscallResult::Ended { code, stdout, stderr } = self.syscall(request)? {
             self.print_stdout(&stdout)?;
             self.write_stderr_parts(&stderr)?;
             self.state.status = code;
@@ -411,12 +411,12 @@ impl Shell<'_> {
             self.state.write("/tmp/.input.conf", &text, false);
         }
         let file = argv.get(1).and_then(|path| self.state.read(path)).unwrap_or_default();
-        let set = |line: &str| {
+        let enables_daemon = |line: &str| {
             let words: Vec<&str> = line.split_whitespace().collect();
             words == ["daemonize", "yes"]
         };
-        let flag = argv.windows(2).any(|two| two[0] == "--daemonize" && two[1] == "yes");
-        let background = self.state.background || flag || file.lines().any(set);
+        let has_daemon_flag = argv.windows(2).any(|two| two[0] == "--daemonize" && two[1] == "yes");
+        let background = self.state.background || has_daemon_flag || file.lines().any(enables_daemon);
         let folder = self.state.folder.clone();
         let answer = self.syscall(Syscall::Serve { argv, folder, background })?;
         // A real daemonized server listens before the next program connects. One started with `&` does not.

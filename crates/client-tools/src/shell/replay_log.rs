@@ -120,7 +120,7 @@ pub struct SideEffects {
 #[derive(Clone, Debug)]
 enum ReplayEntry {
     Answer(SyscallResult, SideEffects),
-    /// A checkpoint: the list or loop numbered `of` had reached the item `at` with this state.
+    /// A checkpoint: the list or loop `block_id` had reached the item `item_index` with this state.
     Checkpoint {
         block_id: u64,
         item_index: usize,
@@ -174,7 +174,7 @@ impl ShellReplayLog {
     /// Returns the recorded result of this call, or suspends the script if there is none yet.
     pub(super) fn request(
         &mut self,
-        ask: Syscall,
+        syscall: Syscall,
         state: &mut ShellState,
     ) -> ShellFlow<SyscallResult> {
         match self.entries.get(self.cursor) {
@@ -195,7 +195,7 @@ impl ShellReplayLog {
                 self.observation.position = state.position;
                 self.observation.is_tested = state.is_tested();
                 self.observation.deadline_us = state.options.deadline_us;
-                Err(ShellStop::Syscall(ask))
+                Err(ShellStop::Syscall(syscall))
             }
         }
     }
@@ -204,60 +204,60 @@ impl ShellReplayLog {
         state.blocks_entered += 1;
         self.resume(state.blocks_entered, state)
     }
-    /// Like `enter`, for a part of a command. Parts are numbered separately, because `entered` also seeds `$RANDOM`.
+    /// Like `enter`, for a part of a command. Parts are numbered separately: `blocks_entered` also seeds `$RANDOM`.
     pub(super) fn enter_part(&mut self, state: &mut ShellState) -> (RunningBlock, usize) {
         state.parts_entered += 1;
         self.resume(u64::MAX - state.parts_entered, state)
     }
     fn resume(&mut self, block_id: u64, state: &mut ShellState) -> (RunningBlock, usize) {
         let log_start = self.cursor;
-        let mut from = 0;
-        if let Some(ReplayEntry::Checkpoint { block_id: other, item_index, state: then }) =
+        let mut resume_at = 0;
+        if let Some(ReplayEntry::Checkpoint { block_id: other, item_index, state: saved_state }) =
             self.entries.get(log_start)
             && *other == block_id
         {
-            from = *item_index;
-            *state = (**then).clone();
+            resume_at = *item_index;
+            *state = (**saved_state).clone();
             self.cursor += 1;
         }
         (
             RunningBlock { block_id, log_start, checkpoint_end: self.cursor, steps: state.steps },
-            from,
+            resume_at,
         )
     }
     /// Replaces the results since the last checkpoint with a new checkpoint, if there were any.
     pub(super) fn save_checkpoint(
         &mut self,
-        place: &mut RunningBlock,
+        block: &mut RunningBlock,
         at: usize,
         state: &ShellState,
     ) {
-        if self.cursor != place.checkpoint_end {
-            self.checkpoint(place, at, state);
+        if self.cursor != block.checkpoint_end {
+            self.checkpoint(block, at, state);
         }
     }
 
-    /// Like `mark`, but also saves a checkpoint after many steps without any system call.
+    /// Like `save_checkpoint`, but also saves a checkpoint after many steps without any system call.
     pub(super) fn checkpoint_if_costly(
         &mut self,
-        place: &mut RunningBlock,
+        block: &mut RunningBlock,
         at: usize,
         state: &ShellState,
     ) {
-        if self.cursor != place.checkpoint_end || place.steps + MAX_REPEATED_STEPS < state.steps {
-            self.checkpoint(place, at, state);
+        if self.cursor != block.checkpoint_end || block.steps + MAX_REPEATED_STEPS < state.steps {
+            self.checkpoint(block, at, state);
         }
     }
 
-    fn checkpoint(&mut self, place: &mut RunningBlock, item_index: usize, state: &ShellState) {
-        let point = ReplayEntry::Checkpoint {
-            block_id: place.block_id,
+    fn checkpoint(&mut self, block: &mut RunningBlock, item_index: usize, state: &ShellState) {
+        let entry = ReplayEntry::Checkpoint {
+            block_id: block.block_id,
             item_index,
             state: Box::new(state.clone()),
         };
-        self.entries.splice(place.log_start..self.cursor, [point]);
-        self.cursor = place.log_start + 1;
-        (place.checkpoint_end, place.steps) = (self.cursor, state.steps);
+        self.entries.splice(block.log_start..self.cursor, [entry]);
+        self.cursor = block.log_start + 1;
+        (block.checkpoint_end, block.steps) = (self.cursor, state.steps);
     }
     /// Shows a piece of output, unless an earlier run did.
     pub(super) fn show(&mut self, nth: usize, output: Output) {

@@ -37,11 +37,11 @@ pub(super) struct Shell<'a> {
 }
 
 impl Shell<'_> {
-    pub(super) fn syscall(&mut self, ask: Syscall) -> ShellFlow<SyscallResult> {
-        self.check_background(&ask);
-        let answer = self.replay_log.request(ask, &mut self.state)?;
-        let is_late = self.state.options.deadline_us.is_some_and(|at| at <= self.state.elapsed_us);
-        if is_late { Err(ShellStop::TimedOut) } else { Ok(answer) }
+    pub(super) fn syscall(&mut self, call: Syscall) -> ShellFlow<SyscallResult> {
+        self.check_background(&call);
+        let answer = self.replay_log.request(call, &mut self.state)?;
+        let is_past_deadline = self.state.options.deadline_us.is_some_and(|at| at <= self.state.elapsed_us);
+        if is_past_deadline { Err(ShellStop::TimedOut) } else { Ok(answer) }
     }
     /// Counts steps, and ends the script if it exceeds its limit.
     pub(super) fn charge_steps(&mut self, steps: usize) -> ShellFlow<()> {
@@ -59,8 +59,8 @@ impl Shell<'_> {
         work: impl FnOnce(&mut Self, &Glob) -> ShellFlow<T>,
     ) -> ShellFlow<T> {
         let glob = Glob::new(pattern);
-        let done = work(self, &glob)?;
-        self.charge_steps(glob.steps_used()?).map(|()| done)
+        let result = work(self, &glob)?;
+        self.charge_steps(glob.steps_used()?).map(|()| result)
     }
     /// Runs an operation that may recurse, enforcing the nesting limit.
     pub(super) fn nested<T>(
@@ -75,10 +75,10 @@ impl Shell<'_> {
     }
 
     pub(super) fn list(&mut self, list: &CommandList) -> ShellFlow<()> {
-        let (mut place, from) = self.replay_log.enter(&mut self.state);
+        let (mut block, from) = self.replay_log.enter(&mut self.state);
         for (at, item) in list.iter().enumerate().skip(from) {
             self.item(item)?;
-            self.replay_log.checkpoint_if_costly(&mut place, at + 1, &self.state);
+            self.replay_log.checkpoint_if_costly(&mut block, at + 1, &self.state);
         }
         Ok(())
     }
@@ -97,23 +97,23 @@ impl Shell<'_> {
 
     fn chain(&mut self, item: &AndOrList) -> ShellFlow<()> {
         let pipelines = std::iter::once(&item.first).chain(item.rest.iter().map(|(_, next)| next));
-        let thens = std::iter::once(None).chain(item.rest.iter().map(|(then, _)| Some(*then)));
+        let connectors = std::iter::once(None).chain(item.rest.iter().map(|(connector, _)| Some(*connector)));
         let last = item.rest.len();
-        for (at, (then, pipeline)) in thens.zip(pipelines).enumerate() {
-            let runs = match then {
+        for (at, (connector, pipeline)) in connectors.zip(pipelines).enumerate() {
+            let should_run = match connector {
                 None => true,
                 Some(Connector::IfTrue) => self.state.status == 0,
                 Some(Connector::IfFalse) => self.state.status != 0,
             };
-            if !runs {
+            if !should_run {
                 continue;
             }
-            let tested = std::mem::replace(&mut self.state.in_condition, true);
-            self.state.in_condition = tested || at != last || pipeline.negated;
+            let was_in_condition = std::mem::replace(&mut self.state.in_condition, true);
+            self.state.in_condition = was_in_condition || at != last || pipeline.negated;
             let result = self.pipeline(pipeline);
-            let looked_at = std::mem::replace(&mut self.state.in_condition, tested);
+            let is_status_tested = std::mem::replace(&mut self.state.in_condition, was_in_condition);
             result?;
-            if !looked_at && self.state.status != 0 && !is_compound(pipeline) {
+            if !is_status_tested && self.state.status != 0 && !is_compound(pipeline) {
                 self.command_failed()?;
             }
         }
@@ -121,18 +121,18 @@ impl Shell<'_> {
     }
 
     fn pipeline(&mut self, pipeline: &Pipeline) -> ShellFlow<()> {
-        let Some((last, before)) = pipeline.commands.split_last() else { return Ok(()) };
+        let Some((last, upstream)) = pipeline.commands.split_last() else { return Ok(()) };
         let (input, reads_terminal) = (self.state.input.clone(), self.state.reads_terminal);
         let yes_output = self.state.yes_output.clone();
         let (mut failure, mut statuses) = (0, Vec::new());
-        for command in before {
+        for command in upstream {
             self.fill_pipe(command)?;
             statuses.push(self.state.status);
             if self.state.pipefail && self.state.status != 0 {
                 failure = self.state.status;
             }
         }
-        match before {
+        match upstream {
             [] => self.command(last)?,
             _ => {
                 self.in_subshell(|shell| shell.command(last))?;
@@ -153,14 +153,14 @@ impl Shell<'_> {
 
     /// Makes a command's output the standard input.
     fn fill_pipe(&mut self, command: &ShellCommand) -> ShellFlow<()> {
-        let (mut place, from) = self.replay_log.enter_part(&mut self.state);
+        let (mut block, from) = self.replay_log.enter_part(&mut self.state);
         if from == 0 {
             let text =
                 self.capture_output(|shell| shell.in_subshell(|shell| shell.command(command)))?;
             let endless = self.state.yes_output.clone().filter(|it| **it == text);
             self.state.input = endless.unwrap_or_else(|| text.into());
             self.state.reads_terminal = false;
-            self.replay_log.checkpoint_if_costly(&mut place, 1, &self.state);
+            self.replay_log.checkpoint_if_costly(&mut block, 1, &self.state);
         }
         Ok(())
     }
@@ -206,8 +206,8 @@ impl Shell<'_> {
         })
     }
 
-    fn run_kind(&mut self, what: &CommandKind) -> ShellFlow<()> {
-        match what {
+    fn run_kind(&mut self, kind: &CommandKind) -> ShellFlow<()> {
+        match kind {
             CommandKind::Simple { assigns, words } => return self.simple(assigns, words),
             CommandKind::Group(list) => return self.list(list),
             CommandKind::Subshell(list) => return self.in_subshell(|shell| shell.list(list)),
@@ -266,14 +266,14 @@ impl Shell<'_> {
     ) -> ShellFlow<()> {
         // Recorded runs depend on this count, through `$RANDOM`.
         self.state.blocks_entered += u64::from(self.interactive);
-        let (mut place, from) = self.replay_log.enter_part(&mut self.state);
+        let (mut block, from) = self.replay_log.enter_part(&mut self.state);
         if from == 0 {
             let values = match words {
                 Some(words) => self.words(words)?.into(),
                 None => self.state.args.get(1..).unwrap_or_default().into(),
             };
             self.state.loop_values.push(values);
-            self.replay_log.checkpoint_if_costly(&mut place, 1, &self.state);
+            self.replay_log.checkpoint_if_costly(&mut block, 1, &self.state);
         }
         let values = self.state.loop_values.pop().unwrap_or_default();
         self.state.status = 0;
@@ -311,16 +311,16 @@ impl Shell<'_> {
 
     /// `while` and `until`.
     fn while_loop(&mut self, until: bool, test: &CommandList, body: &CommandList) -> ShellFlow<()> {
-        let always = !until && is_true(test);
+        let is_infinite = !until && is_true(test);
         let mut status = 0;
         self.repeat(|shell, round| {
-            let heard = shell.state.answered_syscalls;
+            let syscalls_before = shell.state.answered_syscalls;
             let holds = shell.run_condition(test)? != until;
-            let asked = heard != shell.state.answered_syscalls;
-            if shell.is_dry_run && MAX_GUESSED_ITERATIONS <= round && holds && (asked || always) {
+            let made_syscall = syscalls_before != shell.state.answered_syscalls;
+            if shell.is_dry_run && MAX_GUESSED_ITERATIONS <= round && holds && (made_syscall || is_infinite) {
                 // An infinite loop that has not hit a `break` runs for ever. Any other loop is assumed to get what it
                 // waits for.
-                return if always {
+                return if is_infinite {
                     shell.syscall(Syscall::BlockForever).map(|_| false)
                 } else {
                     Ok(false)
@@ -341,7 +341,7 @@ impl Shell<'_> {
         &mut self,
         mut round: impl FnMut(&mut Self, usize) -> ShellFlow<bool>,
     ) -> ShellFlow<()> {
-        let (mut place, from) = self.replay_log.enter(&mut self.state);
+        let (mut block, from) = self.replay_log.enter(&mut self.state);
         for at in from.. {
             self.charge_steps(1)?;
             match round(self, at) {
@@ -351,7 +351,7 @@ impl Shell<'_> {
                 Err(ShellStop::Break(levels)) => return Err(ShellStop::Break(levels - 1)),
                 Err(other) => return Err(other),
             }
-            self.replay_log.save_checkpoint(&mut place, at + 1, &self.state);
+            self.replay_log.save_checkpoint(&mut block, at + 1, &self.state);
         }
         Ok(())
     }

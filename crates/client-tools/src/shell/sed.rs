@@ -182,8 +182,8 @@ impl<'a> Editor<'a> {
                 Action::Substitute(substitution) => self.substitute(tool, substitution)?,
                 Action::Translate(pairs) => {
                     tool.charge(self.pattern.text.len().saturating_mul(pairs.len()) / 8)?;
-                    let new = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |it| it.1);
-                    self.pattern.text = self.pattern.text.chars().map(new).collect();
+                    let translate = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |it| it.1);
+                    self.pattern.text = self.pattern.text.chars().map(translate).collect();
                 }
                 Action::Text('a', text) => self.appended.push(text),
                 Action::Text('i', text) => self.print(text, true)?,
@@ -241,16 +241,16 @@ impl<'a> Editor<'a> {
     }
 
     /// Whether the addresses of a command select the current line.
-    fn selects(&mut self, tool: &mut Tool, at: usize, last: usize) -> ToolResult<bool> {
+    fn selects(&mut self, tool: &mut Tool, at: usize, line_count: usize) -> ToolResult<bool> {
         let Command { from, to, .. } = &self.commands[at];
         let Some(from) = from else { return Ok(true) };
-        let Some(to) = to else { return self.is_at(tool, from, last) };
+        let Some(to) = to else { return self.is_at(tool, from, line_count) };
         let range = self.ranges[at];
         let start = match (range, from) {
             (Range::Open(start), _) => start,
             // Other commands may have consumed the very line at which a range begins or ends.
             (Range::Unused, Address::Line(first)) if *first <= self.number => self.number,
-            _ if self.is_at(tool, from, last)? => self.number,
+            _ if self.is_at(tool, from, line_count)? => self.number,
             _ => return Ok(false),
         };
         let was_open = matches!(range, Range::Open(_));
@@ -258,20 +258,20 @@ impl<'a> Editor<'a> {
             Address::Line(end) => *end <= self.number,
             Address::Following(count) => start.saturating_add(*count) <= self.number,
             Address::Matching(_) if !was_open => false,
-            _ => self.is_at(tool, to, last)?,
+            _ => self.is_at(tool, to, line_count)?,
         };
         self.ranges[at] = if ends { Range::Closed } else { Range::Open(start) };
         let is_past_end = matches!(to, Address::Line(end) if *end < self.number);
-        Ok(!is_past_end || !was_open && self.is_at(tool, from, last)?)
+        Ok(!is_past_end || !was_open && self.is_at(tool, from, line_count)?)
     }
 
-    fn is_at(&mut self, tool: &mut Tool, address: &'a Address, last: usize) -> ToolResult<bool> {
+    fn is_at(&mut self, tool: &mut Tool, address: &'a Address, line_count: usize) -> ToolResult<bool> {
         Ok(match address {
             Address::Line(number) | Address::Following(number) => *number == self.number,
             Address::Step { first, step } => {
                 self.number.checked_sub(*first).is_some_and(|since| since.is_multiple_of(*step))
             }
-            Address::Last => self.number == last,
+            Address::Last => self.number == line_count,
             Address::Matching(regex) => {
                 self.regex(regex.as_ref())?.matches(&self.pattern.text, &mut tool.work_left)?
             }

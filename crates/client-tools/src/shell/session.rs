@@ -89,7 +89,7 @@ impl ShellSession {
     pub fn environment(&self) -> BTreeMap<String, String> {
         let exported = self.variables.iter().filter(|(_, variable)| variable.exported);
         exported
-            .filter_map(|(name, own)| Some((name.clone(), own.values.first()?.clone())))
+            .filter_map(|(name, entry)| Some((name.clone(), entry.values.first()?.clone())))
             .gather()
     }
 

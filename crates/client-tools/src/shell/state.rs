@@ -200,12 +200,12 @@ impl ShellState {
     }
     pub(super) fn is_folder(&self, path: &str) -> bool {
         let path = self.absolute_path(path);
-        let inside = format!("{}/", path.trim_end_matches('/'));
-        let holds = |other: Option<&String>| other.is_some_and(|other| other.starts_with(&inside));
+        let prefix = format!("{}/", path.trim_end_matches('/'));
+        let is_inside = |other: Option<&String>| other.is_some_and(|other| other.starts_with(&prefix));
         path == "/"
             || self.folders.contains(&path)
-            || holds(self.files.range(inside.clone()..).next().map(|(path, _)| path))
-            || holds(self.folders.range(inside.clone()..).next())
+            || is_inside(self.files.range(prefix.clone()..).next().map(|(path, _)| path))
+            || is_inside(self.folders.range(prefix.clone()..).next())
     }
     pub(super) fn write(&mut self, path: &str, text: &str, append: bool) {
         let path = self.absolute_path(path);
@@ -228,15 +228,15 @@ impl ShellState {
     /// Removes a file, or a directory with its contents. Returns whether it existed.
     pub(super) fn remove(&mut self, path: &str) -> bool {
         let path = self.absolute_path(path);
-        let inside = format!("{path}/");
-        let gone = |other: &String| *other == path || other.starts_with(&inside);
-        let there = self.files.keys().any(gone) || self.folders.iter().any(gone);
-        if there {
+        let prefix = format!("{path}/");
+        let is_removed = |other: &String| *other == path || other.starts_with(&prefix);
+        let existed = self.files.keys().any(is_removed) || self.folders.iter().any(is_removed);
+        if existed {
             self.last_write = self.position;
-            Arc::make_mut(&mut self.files).retain(|path, _| !gone(path));
-            Arc::make_mut(&mut self.folders).retain(|path| !gone(path));
+            Arc::make_mut(&mut self.files).retain(|path, _| !is_removed(path));
+            Arc::make_mut(&mut self.folders).retain(|path| !is_removed(path));
         }
-        there
+        existed
     }
 
     /// Whether the running command is part of a condition, here or in a calling script.

@@ -139,7 +139,7 @@ pub(super) enum ParameterOp {
     Length,
     /// `${!name}`
     Indirect,
-    /// `-`, `=`, `?` or `+`. `empty` is set for the forms with a colon, in which an empty value counts as unset.
+    /// `-`, `=`, `?` or `+`. `empty_is_unset` is set for the forms with a colon, such as `${name:-word}`.
     Fallback {
         operator: char,
         empty_is_unset: bool,
@@ -180,7 +180,7 @@ pub(super) struct Redirect {
 pub(super) enum RedirectKind {
     /// `< file`
     Input(Word),
-    /// `> file`, `>> file`; `both` streams: `&> file`
+    /// `> file`, `>> file`; with `both_streams`: `&> file`
     Output { word: Word, append: bool, both_streams: bool },
     /// `2>&1`, `>&-`
     Duplicate(Word),

@@ -16,24 +16,24 @@ impl Shell<'_> {
 
     fn eval_brackets(&mut self, words: &[String]) -> ShellFlow<bool> {
         // Split at the operator with the lowest precedence first.
-        for (sign, or) in [("-o", true), ("-a", false)] {
+        for (operator, is_or) in [("-o", true), ("-a", false)] {
             // As the first word, it is not a binary operator.
-            let at = words.iter().skip(1).position(|word| word == sign).map(|at| at + 1);
+            let at = words.iter().skip(1).position(|word| word == operator).map(|at| at + 1);
             if let Some(at) = at.filter(|at| 3 < words.len() && at + 1 < words.len()) {
                 let left = self.test(&words[..at])?;
                 let right = self.test(&words[at + 1..])?;
-                return Ok(if or { left || right } else { left && right });
+                return Ok(if is_or { left || right } else { left && right });
             }
         }
         match words {
             [] => Ok(false),
             [only] => Ok(!only.is_empty()),
-            [not, rest @ ..] if not == "!" => self.test(rest).map(|is| !is),
+            [not, rest @ ..] if not == "!" => self.test(rest).map(|holds| !holds),
             [open, inside @ .., close] if open == "(" && close == ")" => self.test(inside),
-            [sign, word] => self.unary_test(sign, word),
-            [left, sign, right] => {
+            [operator, word] => self.unary_test(operator, word),
+            [left, operator, right] => {
                 let compares_numbers =
-                    ["-eq", "-ne", "-lt", "-le", "-gt", "-ge"].contains(&sign.as_str());
+                    ["-eq", "-ne", "-lt", "-le", "-gt", "-ge"].contains(&operator.as_str());
                 let is_invalid = |word: &&String| {
                     word.trim_start().trim_end_matches([' ', '\t']).parse::<i64>().is_err()
                 };
@@ -46,7 +46,7 @@ impl Shell<'_> {
                     Some(word) => self
                         .print_error(&format!("bash: [: {word}: integer expression expected\n"))
                         .map(|()| false),
-                    None => self.binary_test(left, sign, right, false),
+                    None => self.binary_test(left, operator, right, false),
                 }
             }
             _ => {
@@ -56,13 +56,13 @@ impl Shell<'_> {
         }
     }
 
-    fn unary_test(&mut self, sign: &str, word: &str) -> ShellFlow<bool> {
-        if ["-e", "-f", "-d", "-r", "-w", "-x", "-s", "-S"].contains(&sign) && !self.is_known(word)
+    fn unary_test(&mut self, operator: &str, word: &str) -> ShellFlow<bool> {
+        if ["-e", "-f", "-d", "-r", "-w", "-x", "-s", "-S"].contains(&operator) && !self.is_known(word)
         {
-            self.check_path(&format!("test {sign}"), word);
+            self.check_path(&format!("test {operator}"), word);
         }
         let state = &self.state;
-        Ok(match sign {
+        Ok(match operator {
             "-n" => !word.is_empty(),
             "-z" => word.is_empty(),
             "-e" | "-r" | "-w" | "-a" => state.read(word).is_some() || state.is_folder(word),
@@ -73,23 +73,23 @@ impl Shell<'_> {
             "-v" => state.get(word).is_some(),
             "-t" | "-L" | "-h" | "-p" | "-S" | "-b" | "-c" => false,
             _ => {
-                self.print_error(&format!("sh: test: {sign}: unexpected operator\n"))?;
+                self.print_error(&format!("sh: test: {operator}: unexpected operator\n"))?;
                 false
             }
         })
     }
 
-    /// Evaluates a binary test. With `matches`, the right side may be a glob pattern.
+    /// Evaluates a binary test. With `is_pattern`, the right side may be a glob pattern.
     fn binary_test(
         &mut self,
         left: &str,
-        sign: &str,
+        operator: &str,
         right: &str,
-        matches: bool,
+        is_pattern: bool,
     ) -> ShellFlow<bool> {
-        Ok(match sign {
-            "=" | "==" | "!=" if matches => {
-                self.with_glob(right, |_, glob| Ok(glob.matches(left)))? == (sign != "!=")
+        Ok(match operator {
+            "=" | "==" | "!=" if is_pattern => {
+                self.with_glob(right, |_, glob| Ok(glob.matches(left)))? == (operator != "!=")
             }
             "=" | "==" => left == right,
             "!=" => left != right,
@@ -97,7 +97,7 @@ impl Shell<'_> {
             ">" => right < left,
             "=~" => self.match_regex(left, right)?,
             "-nt" | "-ot" | "-ef" => {
-                self.note_unsupported(&format!("test {sign}"));
+                self.note_unsupported(&format!("test {operator}"));
                 false
             }
             _ => {
@@ -106,7 +106,7 @@ impl Shell<'_> {
                     self.print_error("sh: test: Illegal number\n")?;
                     return Ok(false);
                 };
-                match sign {
+                match operator {
                     "-eq" => a == b,
                     "-ne" => a != b,
                     "-lt" => a < b,
@@ -114,7 +114,7 @@ impl Shell<'_> {
                     "-gt" => a > b,
                     "-ge" => a >= b,
                     _ => {
-                        self.print_error(&format!("sh: test: {sign}: unexpected operator\n"))?;
+                        self.print_error(&format!("sh: test: {operator}: unexpected operator\n"))?;
                         false
                     }
                 }
@@ -144,50 +144,50 @@ impl Shell<'_> {
     }
 
     fn eval_double_brackets(&mut self, words: &[Word]) -> ShellFlow<bool> {
-        for (sign, or) in [("||", true), ("&&", false)] {
-            if let Some(at) = find_top_level(words, sign) {
+        for (operator, is_or) in [("||", true), ("&&", false)] {
+            if let Some(at) = find_top_level(words, operator) {
                 let left = self.test_words(&words[..at])?;
-                return if left == or { Ok(or) } else { self.test_words(&words[at + 1..]) };
+                return if left == is_or { Ok(is_or) } else { self.test_words(&words[at + 1..]) };
             }
         }
         match words {
-            [not, rest @ ..] if not.literal() == Some("!") => self.test_words(rest).map(|is| !is),
+            [not, rest @ ..] if not.literal() == Some("!") => self.test_words(rest).map(|holds| !holds),
             [open, inside @ .., close]
                 if open.literal() == Some("(") && close.literal() == Some(")") =>
             {
                 self.test_words(inside)
             }
             [only] => Ok(!self.expand_to_string(only)?.is_empty()),
-            [sign, word] => {
-                let (sign, word) = (self.expand_to_string(sign)?, self.expand_to_string(word)?);
-                self.unary_test(&sign, &word)
+            [operator, word] => {
+                let (operator, word) = (self.expand_to_string(operator)?, self.expand_to_string(word)?);
+                self.unary_test(&operator, &word)
             }
-            [left, sign, right] => {
-                let (left, sign) = (self.expand_to_string(left)?, self.expand_to_string(sign)?);
-                let is_pattern = matches!(sign.as_str(), "=" | "==" | "!=");
+            [left, operator, right] => {
+                let (left, operator) = (self.expand_to_string(left)?, self.expand_to_string(operator)?);
+                let is_pattern = matches!(operator.as_str(), "=" | "==" | "!=");
                 let right = if is_pattern {
                     self.pattern(right)?
-                } else if sign == "=~" {
+                } else if operator == "=~" {
                     self.regex(right)?
                 } else {
                     self.expand_to_string(right)?
                 };
-                self.binary_test(&left, &sign, &right, is_pattern)
+                self.binary_test(&left, &operator, &right, is_pattern)
             }
             _ => Ok(false),
         }
     }
 }
 
-/// The index of the first `sign` outside of parentheses.
-fn find_top_level(words: &[Word], sign: &str) -> Option<usize> {
-    let mut open = 0;
+/// The index of the first `operator` outside of parentheses.
+fn find_top_level(words: &[Word], operator: &str) -> Option<usize> {
+    let mut depth = 0;
     words.iter().position(|word| {
         match word.literal() {
-            Some("(") => open += 1,
-            Some(")") => open -= 1,
+            Some("(") => depth += 1,
+            Some(")") => depth -= 1,
             _ => {}
         }
-        open == 0 && word.literal() == Some(sign)
+        depth == 0 && word.literal() == Some(operator)
     })
 }

@@ -21,12 +21,12 @@ pub(super) fn split<'a>(
     words: &'a [String],
     with_value: &str,
 ) -> (Vec<(char, &'a str)>, Vec<&'a str>) {
-    let (mut options, mut others, mut at) = (Vec::new(), Vec::new(), 0);
+    let (mut options, mut operands, mut at) = (Vec::new(), Vec::new(), 0);
     while let Some(word) = words.get(at) {
         at += 1;
         match word.strip_prefix('-').filter(|flags| !flags.is_empty()) {
             Some("-") => {
-                others.extend(words[at..].iter().map(String::as_str));
+                operands.extend(words[at..].iter().map(String::as_str));
                 break;
             }
             Some(long) if long.starts_with('-') => options.push(('-', &long[1..])),
@@ -47,10 +47,10 @@ pub(super) fn split<'a>(
                     break;
                 }
             }
-            None => others.push(word.as_str()),
+            None => operands.push(word.as_str()),
         }
     }
-    (options, others)
+    (options, operands)
 }
 
 /// A duration such as `1.5` or `2m`, in seconds.
@@ -59,13 +59,13 @@ pub(super) fn parse_seconds(span: &str) -> Option<f64> {
         Some(unit @ ('s' | 'm' | 'h' | 'd')) => (&span[..span.len() - 1], unit),
         _ => (span, 's'),
     };
-    let times = match unit {
+    let unit_seconds = match unit {
         'm' => 60.0,
         'h' => 3600.0,
         'd' => 86_400.0,
         _ => 1.0,
     };
-    Some(number.parse::<f64>().ok()? * times)
+    Some(number.parse::<f64>().ok()? * unit_seconds)
 }
 
 /// Whether a program is known by this name.
@@ -80,15 +80,15 @@ impl Shell<'_> {
         if !NAMES.contains(&name) {
             return Ok(None);
         }
-        let (options, others) = split(words, "");
+        let (options, operands) = split(words, "");
         let has = |wanted: char| options.iter().any(|(option, _)| *option == wanted);
-        let first = others.first().copied().unwrap_or_default();
+        let first = operands.first().copied().unwrap_or_default();
         let code = match name {
             "cat" => {
-                others.iter().filter(|it| **it != "-").for_each(|path| self.check_path(name, path));
+                operands.iter().filter(|it| **it != "-").for_each(|path| self.check_path(name, path));
                 return self.text_tool(name, words);
             }
-            "sleep" => self.sleep(&others)?,
+            "sleep" => self.sleep(&operands)?,
             "date" => return self.date(words),
             // The host has no address until it is asked for one.
             "hostname"
@@ -108,19 +108,19 @@ impl Shell<'_> {
                 self.print_stdout(&format!("{text}\n"))?;
                 0
             }
-            "getent" | "dig" | "nslookup" | "host" => self.look_up(name, &others)?,
+            "getent" | "dig" | "nslookup" | "host" => self.look_up(name, &operands)?,
             "nc" | "ncat" => return self.netcat(words),
             "ping" => self.ping(words)?,
-            "cp" | "mv" | "install" if !has('d') => self.copy(name, &others)?,
+            "cp" | "mv" | "install" if !has('d') => self.copy(name, &operands)?,
             // A setup script runs a second time, on the files that it has generated.
-            "mkdir" if options.is_empty() && !self.interactive => self.make_new_folders(&others)?,
+            "mkdir" if options.is_empty() && !self.interactive => self.make_new_folders(&operands)?,
             "mkdir" | "install" => {
-                others.iter().for_each(|path| self.state.make_folder(path));
+                operands.iter().for_each(|path| self.state.make_folder(path));
                 0
             }
             "rm" | "rmdir" => {
                 let mut code = 0;
-                for path in &others {
+                for path in &operands {
                     self.check_path(name, path);
                     if !self.remove_path(path) && !has('f') {
                         self.print_error(&format!(
@@ -132,7 +132,7 @@ impl Shell<'_> {
                 code
             }
             "touch" => {
-                others.iter().for_each(|path| self.state.write(path, "", true));
+                operands.iter().for_each(|path| self.state.write(path, "", true));
                 0
             }
             "mktemp" => {
@@ -149,7 +149,7 @@ impl Shell<'_> {
             "find" => return self.find_files(words),
             "basename" => {
                 let name = first.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-                let name = others.get(1).and_then(|end| name.strip_suffix(end)).unwrap_or(name);
+                let name = operands.get(1).and_then(|end| name.strip_suffix(end)).unwrap_or(name);
                 self.print_stdout(&format!("{name}\n"))?;
                 0
             }
@@ -260,8 +260,8 @@ impl Shell<'_> {
 
     /// Runs `nc -z host port`. Other uses of `nc` are not simulated.
     fn netcat(&mut self, words: &[String]) -> ShellFlow<Option<i32>> {
-        let (options, others) = split(words, "wipqs");
-        let [host, port, ..] = others.as_slice() else { return Ok(None) };
+        let (options, operands) = split(words, "wipqs");
+        let [host, port, ..] = operands.as_slice() else { return Ok(None) };
         let Ok(port) = port.parse() else { return Ok(None) };
         if !options.iter().any(|(option, _)| *option == 'z') {
             return Ok(None);
@@ -279,8 +279,8 @@ impl Shell<'_> {
     fn make_new_folders(&mut self, paths: &[&str]) -> ShellFlow<i32> {
         let mut code = 0;
         for path in paths {
-            let inside = format!("{}/", self.state.absolute_path(path));
-            if self.state.files.keys().any(|file| file.starts_with(&inside)) {
+            let prefix = format!("{}/", self.state.absolute_path(path));
+            if self.state.files.keys().any(|file| file.starts_with(&prefix)) {
                 self.print_error(&format!(
                     "mkdir: cannot create directory '{path}': File exists\n"
                 ))?;
@@ -294,27 +294,27 @@ impl Shell<'_> {
     fn copy(&mut self, name: &str, paths: &[&str]) -> ShellFlow<i32> {
         let Some((to, from)) = paths.split_last() else { return Ok(1) };
         self.check_path(name, to);
-        let into = self.state.is_folder(to) || 1 < from.len() || to.ends_with('/');
+        let is_into_folder = self.state.is_folder(to) || 1 < from.len() || to.ends_with('/');
         let mut code = 0;
         for path in from {
             self.check_path(name, path);
-            let last = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-            let to = if into {
-                format!("{}/{last}", to.trim_end_matches('/'))
+            let file_name = path.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+            let to = if is_into_folder {
+                format!("{}/{file_name}", to.trim_end_matches('/'))
             } else {
                 (*to).to_owned()
             };
             let source = self.state.absolute_path(path);
-            let inside = format!("{source}/");
-            let all: Vec<(String, std::sync::Arc<str>)> = self
+            let prefix = format!("{source}/");
+            let copies: Vec<(String, std::sync::Arc<str>)> = self
                 .state
                 .files
                 .iter()
-                .filter(|(path, _)| **path == source || path.starts_with(&inside))
+                .filter(|(path, _)| **path == source || path.starts_with(&prefix))
                 .map(|(path, text)| (format!("{to}{}", &path[source.len()..]), text.clone()))
                 .collect();
-            self.charge_steps(all.len())?;
-            if all.is_empty() && !self.state.is_folder(path) {
+            self.charge_steps(copies.len())?;
+            if copies.is_empty() && !self.state.is_folder(path) {
                 self.print_error(&format!(
                     "{name}: cannot stat '{path}': No such file or directory\n"
                 ))?;
@@ -323,7 +323,7 @@ impl Shell<'_> {
             if self.state.is_folder(path) {
                 self.state.make_folder(&to);
             }
-            for (path, text) in all {
+            for (path, text) in copies {
                 self.state.write(&path, &text, false);
             }
             if name == "mv" {

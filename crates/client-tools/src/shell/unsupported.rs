@@ -74,11 +74,11 @@ impl Shell<'_> {
                 .data_pattern
                 .get_or_insert((self.state.position.line, path.into()));
         }
-        let whole = self.state.absolute_path(path);
+        let absolute = self.state.absolute_path(path);
         let is_in_project =
             self.start.hostname == "localhost" && !path.starts_with("..") && !path.starts_with('/')
-                || self.state.get("HOME").is_some_and(|home| whole.starts_with(home));
-        let is_known = (is_in_project || whole.starts_with("/tmp/")) && !is_data_file(path);
+                || self.state.get("HOME").is_some_and(|home| absolute.starts_with(home));
+        let is_known = (is_in_project || absolute.starts_with("/tmp/")) && !is_data_file(path);
         if !is_known && self.state.read(path).is_none() && !self.state.is_folder(path) {
             self.note_unsupported(&format!("{command} {path}"));
         }

@@ -1,4 +1,6 @@
 //! `env`, `gosu`, `xargs` and `timeout`: programs that run another one.
+//!
+//! Exit codes: 124 after a timeout, 137 if its signal is KILL, 127 for no such program, 123 if an `xargs` call fails.
 
 use super::parse;
 use super::run::Shell;
@@ -8,7 +10,7 @@ use crate::shell::replay_log::{ShellFlow, ShellStop};
 impl Shell<'_> {
     /// `timeout [-s SIGNAL] [-k DURATION] DURATION program words`
     pub(super) fn timeout(&mut self, mut words: &[String]) -> ShellFlow<()> {
-        let mut code = 124;
+        let mut timeout_status = 124;
         loop {
             words = match words {
                 [flag, rest @ ..]
@@ -18,7 +20,7 @@ impl Shell<'_> {
                 }
                 [flag, value, rest @ ..] if flag == "-k" || flag == "-s" => {
                     if flag == "-s" && ["9", "KILL", "SIGKILL"].contains(&value.as_str()) {
-                        code = 137;
+                        timeout_status = 137;
                     }
                     rest
                 }
@@ -36,19 +38,19 @@ impl Shell<'_> {
             );
         }
         let before = self.state.clone();
-        let outer = before.options.deadline_us;
-        let own = (0.0 < seconds).then(|| before.elapsed_us.saturating_add((seconds * 1e6) as u64));
+        let outer_deadline = before.options.deadline_us;
+        let own_deadline = (0.0 < seconds).then(|| before.elapsed_us.saturating_add((seconds * 1e6) as u64));
         let result = self.in_subshell(|shell| {
-            shell.state.options.deadline_us = own.into_iter().chain(outer).min();
+            shell.state.options.deadline_us = own_deadline.into_iter().chain(outer_deadline).min();
             shell.call(words)
         });
         let state = &mut self.state;
-        if result != Err(ShellStop::TimedOut) || outer.is_some_and(|at| at <= state.elapsed_us) {
+        if result != Err(ShellStop::TimedOut) || outer_deadline.is_some_and(|at| at <= state.elapsed_us) {
             return result;
         }
         state.captures.truncate(before.captures.len());
         (state.stdout, state.stderr, state.call_depth, state.status) =
-            (before.stdout, before.stderr, before.call_depth, code);
+            (before.stdout, before.stderr, before.call_depth, timeout_status);
         (state.input, state.reads_terminal) = (before.input, before.reads_terminal);
         Ok(())
     }
@@ -100,8 +102,8 @@ impl Shell<'_> {
 
     /// `xargs [-r] [-n 1] [-L 1] [-d ,] [-I{}] program words`
     pub(super) fn xargs(&mut self, words: &[String]) -> ShellFlow<()> {
-        let (mut at, mut each, mut mark, mut between) = (0, usize::MAX, None, None);
-        let (mut by_line, mut may_be_empty) = (false, self.interactive);
+        let (mut at, mut group_size, mut placeholder, mut delimiter) = (0, usize::MAX, None, None);
+        let (mut by_line, mut runs_if_empty) = (false, self.interactive);
         while let Some(flag) = words.get(at).filter(|word| word.starts_with('-')) {
             at += 1;
             let mut value = || match flag.get(2..).filter(|value| !value.is_empty()) {
@@ -112,41 +114,41 @@ impl Shell<'_> {
                 }
             };
             match flag.get(..2).unwrap_or_default() {
-                "-n" => each = value().parse().unwrap_or(1),
-                "-L" => (each, by_line) = (value().parse().unwrap_or(1), true),
-                "-I" => mark = Some(value()),
-                "-i" => mark = Some("{}".to_owned()),
-                "-d" => between = value().replace("\\n", "\n").chars().next(),
-                "-0" => between = Some('\0'),
+                "-n" => group_size = value().parse().unwrap_or(1),
+                "-L" => (group_size, by_line) = (value().parse().unwrap_or(1), true),
+                "-I" => placeholder = Some(value()),
+                "-i" => placeholder = Some("{}".to_owned()),
+                "-d" => delimiter = value().replace("\\n", "\n").chars().next(),
+                "-0" => delimiter = Some('\0'),
                 "-P" if value() == "1" => {}
                 "-P" => self.note_unsupported("xargs -P"),
-                "-r" => may_be_empty = false,
-                _ if flag == "--no-run-if-empty" => may_be_empty = false,
+                "-r" => runs_if_empty = false,
+                _ if flag == "--no-run-if-empty" => runs_if_empty = false,
                 _ => return self.unknown(&format!("xargs {flag}")),
             }
         }
         let input = self.take_input();
-        let given = words.get(at..).unwrap_or_default();
-        let command = if given.is_empty() { vec!["echo".to_owned()] } else { given.to_vec() };
-        let items: Vec<&str> = match between {
-            Some(between) => input.split_terminator(between).collect(),
-            None if by_line || mark.is_some() => {
+        let operands = words.get(at..).unwrap_or_default();
+        let command = if operands.is_empty() { vec!["echo".to_owned()] } else { operands.to_vec() };
+        let items: Vec<&str> = match delimiter {
+            Some(delimiter) => input.split_terminator(delimiter).collect(),
+            None if by_line || placeholder.is_some() => {
                 input.lines().filter(|line| !line.is_empty()).collect()
             }
             None => input.split_whitespace().collect(),
         };
-        let each = if mark.is_some() { 1 } else { each.clamp(1, items.len().max(1)) };
-        let mut groups: Vec<&[&str]> = items.chunks(each).collect();
-        groups.extend((items.is_empty() && may_be_empty && mark.is_none()).then_some(&[][..]));
+        let group_size = if placeholder.is_some() { 1 } else { group_size.clamp(1, items.len().max(1)) };
+        let mut groups: Vec<&[&str]> = items.chunks(group_size).collect();
+        groups.extend((items.is_empty() && runs_if_empty && placeholder.is_none()).then_some(&[][..]));
         self.state.status = 0;
-        let (mut place, from) = self.replay_log.enter_part(&mut self.state);
-        for (round, group) in groups.into_iter().enumerate().skip(from) {
+        let (mut block, resume_at) = self.replay_log.enter_part(&mut self.state);
+        for (round, group) in groups.into_iter().enumerate().skip(resume_at) {
             let has_failed = self.state.status != 0;
-            let argv = match &mark {
-                Some(mark) => {
-                    let marks: usize = command.iter().map(|word| word.matches(mark).count()).sum();
-                    self.charge_steps(1 + marks.saturating_mul(group[0].len()) / 64)?;
-                    command.iter().map(|word| word.replace(mark, group[0])).collect()
+            let argv = match &placeholder {
+                Some(placeholder) => {
+                    let occurrences: usize = command.iter().map(|word| word.matches(placeholder).count()).sum();
+                    self.charge_steps(1 + occurrences.saturating_mul(group[0].len()) / 64)?;
+                    command.iter().map(|word| word.replace(placeholder, group[0])).collect()
                 }
                 None => {
                     self.charge_steps(command.len())?;
@@ -156,7 +158,7 @@ impl Shell<'_> {
             };
             self.call(&argv)?;
             self.state.status = if has_failed || self.state.status != 0 { 123 } else { 0 };
-            self.replay_log.save_checkpoint(&mut place, round + 1, &self.state);
+            self.replay_log.save_checkpoint(&mut block, round + 1, &self.state);
         }
         Ok(())
     }

@@ -208,14 +208,14 @@ impl ApplicationProcess {
         self.call(now, command, Some(self.sequence));
     }
 
-    fn call(&mut self, now: Time, command: Argv, nth: Option<u32>) {
-        let wait = nth.map_or(0, |_| self.spec.wait);
+    fn call(&mut self, now: Time, command: Argv, write_sequence: Option<u32>) {
+        let wait = write_sequence.map_or(0, |_| self.spec.wait);
         let id = self.client.call(now, command.clone(), Slot::of(&command[1]), wait);
-        self.effects.push_back(ApplicationEffect::Called(id, command, nth));
+        self.effects.push_back(ApplicationEffect::Called(id, command, write_sequence));
     }
 
     fn on_written(&mut self, now: Time, key: String, sent_at: Time, result: CallResult) {
-        let read = self.needs_read(&key, &result).then(|| key.clone());
+        let key_to_read = self.needs_read(&key, &result).then(|| key.clone());
         let interval = self.spec.interval;
         let pause = match result {
             _ if !self.has_fixed_rate => interval,
@@ -240,7 +240,7 @@ impl ApplicationProcess {
             outcome,
         };
         self.effects.push_back(ApplicationEffect::Returned(Some(write), error));
-        let Some(key) = read else { return self.pause(pause) };
+        let Some(key) = key_to_read else { return self.pause(pause) };
         self.call(now, format!("LRANGE {key} -{READ_LEN} -1").as_str().into(), None);
         self.stage = Stage::Reading { key };
     }

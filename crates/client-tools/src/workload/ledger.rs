@@ -56,8 +56,8 @@ impl WriteLedger {
         (acknowledged as u32, (all().count() - acknowledged) as u32)
     }
     /// The key number and written values of the list with this index, in key order.
-    pub(super) fn list(&self, place: usize) -> Option<(u32, &[WrittenValue])> {
-        self.lists.iter().nth(place).map(|(key, list)| (*key, list.as_slice()))
+    pub(super) fn list(&self, index: usize) -> Option<(u32, &[WrittenValue])> {
+        self.lists.iter().nth(index).map(|(key, list)| (*key, list.as_slice()))
     }
 }
 
@@ -66,18 +66,18 @@ impl Findings {
     pub(super) fn compare(&mut self, key: &str, written: &[WrittenValue], found: &[Reply]) {
         self.lists += 1;
         let mut next = 0;
-        let mut here = vec![false; written.len()];
+        let mut is_present = vec![false; written.len()];
         for value in found {
-            let place = written[next..].iter().position(|w| is_value(value, w.value));
-            let Some(place) = place.map(|ahead| next + ahead) else {
+            let index = written[next..].iter().position(|w| is_value(value, w.value));
+            let Some(index) = index.map(|ahead| next + ahead) else {
                 self.unexpected += 1;
                 continue;
             };
-            here[place] = true;
-            next = place + 1;
+            is_present[index] = true;
+            next = index + 1;
         }
-        for (written, here) in written.iter().zip(here) {
-            match (written.acknowledged, here) {
+        for (written, is_present) in written.iter().zip(is_present) {
+            match (written.acknowledged, is_present) {
                 (true, true) => self.present += 1,
                 (true, false) => {
                     self.lost.push(Loss { key: key.to_owned(), value: written.value });

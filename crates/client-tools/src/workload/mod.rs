@@ -82,12 +82,12 @@ enum Stage {
     Sleep,
     /// Waits for the word `check`.
     Wait,
-    /// Reads back the list with the index `place` among those that it wrote to.
+    /// Reads back the list with the index `list_index` among those that it wrote to.
     Read { list_index: usize, tries: u32, findings: Findings },
 }
 
 impl Workload {
-    /// Creates a workload whose seed node is at `door`. `number` makes its list names unique.
+    /// Creates a workload whose seed node is at `entry_node`. `number` makes its list names unique.
     pub fn new(load: &Load, number: u32, entry_node: SocketAddrV4) -> Workload {
         let rng = Rng::new(load.seed, WORKLOAD_STREAM);
         Workload {
@@ -152,17 +152,17 @@ impl Workload {
     fn on_result(&mut self, now: Time, result: CallResult) -> Stage {
         match std::mem::replace(&mut self.stage, Stage::Wait) {
             Stage::Push { key, value, .. } => self.on_pushed(key, value, &result),
-            Stage::Read { list_index: place, tries, mut findings } => {
-                match (result, self.ledger.list(place)) {
+            Stage::Read { list_index: list_ix, tries, mut findings } => {
+                match (result, self.ledger.list(list_ix)) {
                     (CallResult::Unknown(_), _) if tries < READ_ATTEMPTS => {
-                        return self.read(now, place, tries + 1, findings);
+                        return self.read(now, list_ix, tries + 1, findings);
                     }
                     (CallResult::Ok { reply: Reply::Array(values), .. }, Some((key, written))) => {
                         findings.compare(&self.name(key), written, &values);
                     }
                     _ => findings.unreadable += 1,
                 }
-                self.read(now, place + 1, 1, findings)
+                self.read(now, list_ix + 1, 1, findings)
             }
             stage @ (Stage::Sleep | Stage::Wait) => stage,
         }

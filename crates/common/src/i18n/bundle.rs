@@ -78,9 +78,9 @@ pub(super) fn bundle_for(lang: Lang, id: &str) -> Option<&'static Bundle> {
 
 /// All languages, with the already loaded ones first. A caller that tries them in order may avoid fetching the rest.
 pub fn loaded_first() -> impl Iterator<Item = Lang> {
-    let (here, away): (Vec<_>, Vec<_>) =
+    let (loaded, not_loaded): (Vec<_>, Vec<_>) =
         Lang::ALL.into_iter().partition(|lang| BUNDLES[*lang as usize][0].get().is_some());
-    here.into_iter().chain(away)
+    loaded.into_iter().chain(not_loaded)
 }
 
 /// The ids of a language's messages, in the order of the files.

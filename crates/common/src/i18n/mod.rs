@@ -1,7 +1,7 @@
 //! Localized messages, read from the locale files.
 //!
 //! User-facing text is not in the code. It is in `www/locales/<language>/*.ftl` (Project Fluent), under an id, with
-//! arguments. One message for each fact serves as the log line, the caption, the screen reader's text and the
+//! arguments. One message for each server event serves as the log line, the caption, the screen reader's text and the
 //! transcript.
 //!
 //! Every id exists in every language and is used, and a missing id is shown as the id itself, never as an empty string
@@ -118,13 +118,13 @@ pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> String {
         Some(part) => message.get_attribute(part).map(|attribute| attribute.value()),
     });
     let Some(pattern) = pattern else { return id.to_owned() };
-    let mut fluent = FluentArgs::with_capacity(args.len());
+    let mut fluent_args = FluentArgs::with_capacity(args.len());
     for (name, arg) in args {
-        fluent.set(*name, value(arg));
+        fluent_args.set(*name, value(arg));
     }
     // A missing argument stays visible in the text as `{$name}`, and panics in debug builds so that tests catch it.
     let mut errors = Vec::new();
-    let text = bundle.format_pattern(pattern, Some(&fluent), &mut errors).into_owned();
+    let text = bundle.format_pattern(pattern, Some(&fluent_args), &mut errors).into_owned();
     debug_assert!(errors.is_empty(), "{id} in {lang:?}: {errors:?}");
     text
 }

@@ -1,18 +1,20 @@
 //! Chooses the form of a Korean particle, which depends on the last sound of the word before it.
 //!
 //! `{ JOSA($peer, "이", "가") }` writes `7001이` and `7002가`. Fluent has no such function of its own.
+//!
+//! A Hangul syllable's offset from `가`, modulo 28, is its final consonant: 0 is none, and 8 is ㄹ (rieul).
 
 use fluent_bundle::{FluentArgs, FluentValue};
 
 /// JOSA(word, form after a consonant, form after a vowel): the word with the right form.
 pub(super) fn josa<'a>(positional: &[FluentValue<'a>], _: &FluentArgs<'_>) -> FluentValue<'a> {
-    let [word, closed, open] = positional else { return FluentValue::Error };
-    let (word, closed, open) = (value_text(word), value_text(closed), value_text(open));
+    let [word, after_consonant, after_vowel] = positional else { return FluentValue::Error };
+    let (word, after_consonant, after_vowel) = (value_text(word), value_text(after_consonant), value_text(after_vowel));
     // `으로`, unlike the others, is `로` after ㄹ too.
     let form = match last_sound(&word) {
-        Sound::Vowel => &open,
-        Sound::Rieul if closed.starts_with("으로") => &open,
-        Sound::Rieul | Sound::Consonant => &closed,
+        Sound::Vowel => &after_vowel,
+        Sound::Rieul if after_consonant.starts_with("으로") => &after_vowel,
+        Sound::Rieul | Sound::Consonant => &after_consonant,
     };
     FluentValue::from(format!("{word}{form}"))
 }

@@ -107,9 +107,9 @@ pub struct Rule {
 impl Rule {
     /// Whether the rule matches a packet from `from` to `to` on a connection to `port`.
     pub fn matches(&self, from: Place, to: Place, port: Port) -> bool {
-        let there = self.from.has(from) && self.to.has(to);
-        let back = self.both_ways && self.from.has(to) && self.to.has(from);
-        self.port.is_none_or(|own| own == port) && (there || back)
+        let is_forward = self.from.has(from) && self.to.has(to);
+        let is_backward = self.both_ways && self.from.has(to) && self.to.has(from);
+        self.port.is_none_or(|rule_port| rule_port == port) && (is_forward || is_backward)
     }
 }
 
@@ -424,7 +424,7 @@ impl Action {
 
     /// The container that the action targets or runs in; the first one for [`Action::LosePower`].
     pub fn container(&self) -> Option<ContainerIx> {
-        let within = |place: &Place| match place {
+        let container_of = |place: &Place| match place {
             Place::Host => None,
             Place::Container(ix) => Some(*ix),
         };
@@ -453,7 +453,7 @@ impl Action {
             | Action::AddKeys { at, .. }
             | Action::SetTraffic { at, .. }
             | Action::StartLoad { at, .. }
-            | Action::StartApplication { at, .. } => within(at),
+            | Action::StartApplication { at, .. } => container_of(at),
             Action::Rule(_)
             | Action::RemoveRule(_)
             | Action::Heal

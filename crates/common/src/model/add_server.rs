@@ -19,34 +19,34 @@ use std::net::{IpAddr, Ipv4Addr};
 const LAST_PORT: u16 = u16::MAX - 10_000;
 
 impl Spec {
-    /// Appends a server with the configuration of `like`, and returns its index.
+    /// Appends a server with the configuration of `template`, and returns its index.
     ///
-    /// If `like` shares its network namespace or uses the host's, the new server takes the next
+    /// If `template` shares its network namespace or uses the host's, the new server takes the next
     /// free port there. Otherwise it gets a namespace with the next free address. Its ports are
-    /// published if those of `like` are.
+    /// published if those of `template` are.
     ///
-    /// Returns `None` if `like` is not a server, or if no port or address is free.
-    pub fn add_server_like(&mut self, like: ContainerIx) -> Option<ContainerIx> {
-        let mut model = self.container(like)?.clone();
+    /// Returns `None` if `template` is not a server, or if no port or address is free.
+    pub fn add_server_like(&mut self, template: ContainerIx) -> Option<ContainerIx> {
+        let mut model = self.container(template)?.clone();
         Variables::update(&mut model.variables, |it| (it.listed_address, it.listed) = (None, None));
         let Program::Server(server) = &model.program else { return None };
         let ix = ContainerIx(u16::try_from(self.containers.len()).ok()?);
-        let shared = self.shares_namespace(like);
-        let port = if shared { self.next_port()? } else { self.choose_port(server.config.port)? };
+        let is_shared = self.shares_namespace(template);
+        let port = if is_shared { self.next_port()? } else { self.choose_port(server.config.port)? };
         let (service, name) = self.fresh_name(&model, port);
-        let home = if shared {
+        let location = if is_shared {
             ServerLocation { namespace: model.namespace, address: None }
         } else {
             self.add_namespace(&model, ix, [&service, &name])?
         };
-        let published = self.publish(&model, server, home.namespace, port);
+        let published = self.publish(&model, server, location.namespace, port);
         let mut server = server.as_ref().clone();
-        server.adapt_config(&model, port, &home, published, &service);
+        server.adapt_config(&model, port, &location, published, &service);
         server.disk = format!("{name}:{}", server.config.cluster_config_file);
         self.containers.push(Container {
             service,
             name,
-            namespace: home.namespace,
+            namespace: location.namespace,
             depends_on: Vec::new(),
             restart: model.restart,
             program: Program::Server(Box::new(server)),
@@ -58,29 +58,29 @@ impl Spec {
     }
 
     /// Whether a server shares its network namespace with another server, or uses the host's.
-    fn shares_namespace(&self, like: ContainerIx) -> bool {
-        let home = self.container(like).map(|container| container.namespace);
-        let owner = home.and_then(|ix| self.namespaces.get(usize::from(ix.0))?.owner);
+    fn shares_namespace(&self, template: ContainerIx) -> bool {
+        let namespace_ix = self.container(template).map(|container| container.namespace);
+        let owner = namespace_ix.and_then(|ix| self.namespaces.get(usize::from(ix.0))?.owner);
         let neighbours = self.servers().filter(|(ix, _)| {
-            self.container(*ix).map(|container| container.namespace) == home && *ix != like
+            self.container(*ix).map(|container| container.namespace) == namespace_ix && *ix != template
         });
         owner.is_none() || neighbours.count() != 0
     }
 
     /// The port after the highest of all servers, if it and its bus port are free.
     fn next_port(&self) -> Option<u16> {
-        let taken = |port: u16| {
+        let is_taken = |port: u16| {
             let used = self.servers().any(|(_, server)| {
                 let config = &server.config;
                 [config.port, config.bus_port()]
                     .iter()
-                    .any(|own| [port, port + 10_000].contains(own))
+                    .any(|used_port| [port, port + 10_000].contains(used_port))
             });
             used || self.published_ports().any(|publish| publish.host_port == port)
         };
         let highest = self.servers().map(|(_, server)| server.config.port).max()?;
         let above = highest.saturating_add(1)..=LAST_PORT;
-        above.chain(1024..=LAST_PORT).find(|&port| !taken(port))
+        above.chain(1024..=LAST_PORT).find(|&port| !is_taken(port))
     }
 
     /// `port` if all servers use it, or else the next free port.
@@ -121,13 +121,13 @@ impl Spec {
         ix: ContainerIx,
         names: [&str; 2],
     ) -> Option<ServerLocation> {
-        let home = self.namespaces.get(usize::from(model.namespace.0))?;
-        let (theirs, drawn) = (home.addresses.clone(), home.dynamic_networks.clone());
+        let model_namespace = self.namespaces.get(usize::from(model.namespace.0))?;
+        let (model_addresses, dynamic) = (model_namespace.addresses.clone(), model_namespace.dynamic_networks.clone());
         let next = |&(net, ip): &(NetworkIx, Ipv4Addr)| Some((net, self.next_address(net, ip)?));
-        let addresses: Option<Vec<(NetworkIx, Ipv4Addr)>> = theirs.iter().map(next).collect();
+        let addresses: Option<Vec<(NetworkIx, Ipv4Addr)>> = model_addresses.iter().map(next).collect();
         let addresses = addresses?;
-        let before = theirs.first().zip(addresses.first());
-        let address = before.map(|((_, old), (_, new))| (*old, *new));
+        let first_pair = model_addresses.first().zip(addresses.first());
+        let address = first_pair.map(|((_, old), (_, new))| (*old, *new));
         // If no namespace is the host's, the index one past the last means the host's. Add it, so that this index stays
         // valid.
         if self.namespaces.iter().all(|namespace| namespace.owner.is_some()) {
@@ -140,7 +140,7 @@ impl Spec {
         self.namespaces.push(Namespace {
             owner: Some(ix),
             addresses,
-            dynamic_networks: drawn,
+            dynamic_networks: dynamic,
             published,
             names,
         });
@@ -150,11 +150,11 @@ impl Spec {
     /// The first free address after `ip` in a network.
     fn next_address(&self, net: NetworkIx, ip: Ipv4Addr) -> Option<Ipv4Addr> {
         let network = self.networks.get(usize::from(net.0))?;
-        let all = || self.namespaces.iter().flat_map(|namespace| &namespace.addresses);
+        let all_addresses = || self.namespaces.iter().flat_map(|namespace| &namespace.addresses);
         let host_bits = 32 - u32::from(network.prefix.min(32));
         let last = network.subnet.to_bits() | u32::MAX.checked_shr(32 - host_bits).unwrap_or(0);
-        let free = |ip: &Ipv4Addr| *ip != network.gateway && all().all(|(_, own)| own != ip);
-        (ip.to_bits().saturating_add(1)..last).map(Ipv4Addr::from_bits).find(free)
+        let is_free = |ip: &Ipv4Addr| *ip != network.gateway && all_addresses().all(|(_, used)| used != ip);
+        (ip.to_bits().saturating_add(1)..last).map(Ipv4Addr::from_bits).find(is_free)
     }
 
     /// Publishes the new server's client port and bus port if its model's are published. Returns the model's and the
@@ -163,18 +163,18 @@ impl Spec {
         &mut self,
         model: &Container,
         server: &Server,
-        home: NamespaceIx,
+        namespace_ix: NamespaceIx,
         port: u16,
     ) -> [Option<(u16, u16)>; 2] {
         let config = &server.config;
-        let bus = config.bus_port() - config.port.min(config.bus_port());
-        [(config.port, port), (config.bus_port(), port.saturating_add(bus))].map(|(old, new)| {
-            let theirs = &self.namespaces.get(usize::from(model.namespace.0))?.published;
-            let publish = *theirs.iter().find(|publish| publish.container_port == old)?;
-            let taken = |host: u16| self.published_ports().any(|other| other.host_port == host);
+        let bus_offset = config.bus_port() - config.port.min(config.bus_port());
+        [(config.port, port), (config.bus_port(), port.saturating_add(bus_offset))].map(|(old, new)| {
+            let model_ports = &self.namespaces.get(usize::from(model.namespace.0))?.published;
+            let publish = *model_ports.iter().find(|publish| publish.container_port == old)?;
+            let is_taken = |host: u16| self.published_ports().any(|other| other.host_port == host);
             let wanted = if publish.host_port == old { new } else { publish.host_port };
-            let host_port = (wanted..u16::MAX).find(|&host| !taken(host))?;
-            let namespace = self.namespaces.get_mut(usize::from(home.0))?;
+            let host_port = (wanted..u16::MAX).find(|&host| !is_taken(host))?;
+            let namespace = self.namespaces.get_mut(usize::from(namespace_ix.0))?;
             namespace.published.push(Publish { host_port, container_port: new, ..publish });
             Some((publish.host_port, host_port))
         })
@@ -194,7 +194,7 @@ impl Server {
         &mut self,
         model: &Container,
         port: u16,
-        home: &ServerLocation,
+        location: &ServerLocation,
         published: [Option<(u16, u16)>; 2],
         service: &str,
     ) {
@@ -205,10 +205,10 @@ impl Server {
             config.cluster_port = port.saturating_add(old_bus.saturating_sub(old_port));
         }
         let new_bus = config.bus_port();
-        let announced = |port: u16, own: (u16, u16), published: Option<(u16, u16)>| match published
+        let announced = |port: u16, old_and_new: (u16, u16), published: Option<(u16, u16)>| match published
         {
-            Some((theirs, ours)) if port == theirs => ours,
-            _ if port == own.0 => own.1,
+            Some((model_host_port, new_host_port)) if port == model_host_port => new_host_port,
+            _ if port == old_and_new.0 => old_and_new.1,
             _ => port,
         };
         if config.announce_port != 0 {
@@ -218,11 +218,11 @@ impl Server {
             config.announce_bus_port =
                 announced(config.announce_bus_port, (old_bus, new_bus), published[1]);
         }
-        if let Some((old, new)) = home.address {
+        if let Some((old, new)) = location.address {
             config.replace_own_ip(old, new);
         }
-        let named = [&model.service, &model.name];
-        if config.announce_hostname.as_ref().is_some_and(|host| named.contains(&host)) {
+        let model_names = [&model.service, &model.name];
+        if config.announce_hostname.as_ref().is_some_and(|host| model_names.contains(&host)) {
             config.announce_hostname = Some(service.to_owned());
         }
         self.node_id = None;
@@ -248,8 +248,8 @@ impl Config {
 /// The common prefix of the names, up to the last hyphen before their numbers. `redis` if there is none.
 fn common_prefix(names: &[&str]) -> String {
     let Some((first, rest)) = names.split_first() else { return "redis".into() };
-    let same = |name: &&str| first.bytes().zip(name.bytes()).take_while(|(a, b)| a == b).count();
-    let length = rest.iter().map(same).min().unwrap_or(first.len());
+    let common_len = |name: &&str| first.bytes().zip(name.bytes()).take_while(|(a, b)| a == b).count();
+    let length = rest.iter().map(common_len).min().unwrap_or(first.len());
     let common = first.get(..length).unwrap_or_default();
     let common = common.rsplit_once('-').map_or(common, |(stem, _)| stem);
     let common = common.trim_end_matches(|letter: char| !letter.is_alphabetic());

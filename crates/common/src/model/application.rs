@@ -75,8 +75,8 @@ pub struct ApplicationSpec {
 impl ApplicationSpec {
     /// An application that keeps writing to 12 lists, with a pause of 250 ms.
     pub fn new(client: impl Into<ClientChoice>, seeds: Vec<ContainerIx>) -> ApplicationSpec {
-        let usual = ApplicationSpec::built_in(&Application::default(), seeds);
-        ApplicationSpec { client: client.into(), ..usual }
+        let defaults = ApplicationSpec::built_in(&Application::default(), seeds);
+        ApplicationSpec { client: client.into(), ..defaults }
     }
 
     /// An application that keeps writing to lists with Slotlab's own client.

@@ -296,8 +296,8 @@ impl Config {
         let value = directive.value_type.check(args)?;
         // `save` lines accumulate, but the first one replaces the built-in default.
         if directive.value_type == ValueType::SavePoints && !value.is_empty() {
-            let built_in = self.save == Config::default().save;
-            let before = if built_in { String::new() } else { self.read(directive) };
+            let is_default = self.save == Config::default().save;
+            let before = if is_default { String::new() } else { self.read(directive) };
             self.write(directive, &format!("{before} {value}"));
         } else {
             self.write(directive, &value);
@@ -348,8 +348,8 @@ impl Config {
         match directive.storage {
             ConfigField::Field(field, _) => field(self).read(),
             ConfigField::Text(default) => {
-                let kept = self.others.iter().find(|(name, _)| name == directive.name);
-                kept.map_or(default, |(_, value)| value).into()
+                let stored = self.others.iter().find(|(name, _)| name == directive.name);
+                stored.map_or(default, |(_, value)| value).into()
             }
         }
     }
@@ -358,19 +358,19 @@ impl Config {
     /// setting fields directly or deserializing.
     pub fn first_invalid_directive(&self) -> Option<&str> {
         let fits = |directive: &ConfigDirective, value: &str| {
-            let plain = !value.contains(char::is_control);
-            plain && directive.value_type.check(&[value]).is_ok()
+            let is_printable = !value.contains(char::is_control);
+            is_printable && directive.value_type.check(&[value]).is_ok()
         };
         let profile = self.profile();
-        let known = profile.directives().find(|row| !fits(row, &self.read(row)));
-        let kept = |(name, value): &&(String, String)| {
+        let invalid_known = profile.directives().find(|row| !fits(row, &self.read(row)));
+        let invalid_other = |(name, value): &&(String, String)| {
             let is_user = name == acl::USER && !value.contains(char::is_control);
             !is_user
                 && profile.directive(name).is_none_or(|row| row.name != name || !fits(row, value))
         };
         let mut others = self.others.iter().skip(usize::from(profile != Profile::default()));
-        let kept = || others.find(kept).map(|(name, _)| name.as_str());
-        known.map(|row| row.name).or_else(kept)
+        let invalid_other = || others.find(invalid_other).map(|(name, _)| name.as_str());
+        invalid_known.map(|row| row.name).or_else(invalid_other)
     }
 
     fn write(&mut self, directive: &ConfigDirective, value: &str) {
@@ -378,7 +378,7 @@ impl Config {
             ConfigField::Field(_, field) => field(self).write(value),
             ConfigField::Text(_) => {
                 match self.others.iter_mut().find(|(name, _)| name == directive.name) {
-                    Some((_, kept)) => *kept = value.into(),
+                    Some((_, stored)) => *stored = value.into(),
                     None => self.others.push((directive.name.into(), value.into())),
                 }
             }

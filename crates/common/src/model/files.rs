@@ -96,8 +96,8 @@ impl Files {
     /// The name of the innermost directory that contains every file, if there is one.
     pub fn common_folder(&self) -> Option<&str> {
         let first = self.0.keys().next()?;
-        let inside = self.clone().without_common_folder();
-        let folders = first.strip_suffix(inside.0.keys().next()?.as_str())?.strip_suffix('/')?;
+        let stripped = self.clone().without_common_folder();
+        let folders = first.strip_suffix(stripped.0.keys().next()?.as_str())?.strip_suffix('/')?;
         folders.rsplit('/').next()
     }
     /// Removes the leading directories that all paths share.
@@ -108,8 +108,8 @@ impl Files {
         if !self.0.keys().all(|path| path.starts_with(&folder)) {
             return self;
         }
-        let inside = |(path, text): (String, String)| (path[folder.len()..].to_owned(), text);
-        Files(self.0.into_iter().map(inside).gather()).without_common_folder()
+        let strip_folder = |(path, text): (String, String)| (path[folder.len()..].to_owned(), text);
+        Files(self.0.into_iter().map(strip_folder).gather()).without_common_folder()
     }
     /// Iterates over `(path, text)`, sorted by path.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {

@@ -19,19 +19,19 @@ impl Spec {
         let subnets: BTreeSet<[u8; 3]> =
             self.servers().filter_map(|(ix, _)| Some(subnet_24(self.address_of(ix)?))).gather();
         let by_subnet = 1 < subnets.len();
-        let home = |ix: ContainerIx| self.container(ix).map(|own| own.namespace);
-        let mine = self.address_of(ix).map(subnet_24);
-        let there = |other: &ContainerIx| {
-            home(*other) == home(ix)
-                || by_subnet && mine.is_some() && self.address_of(*other).map(subnet_24) == mine
+        let namespace_of = |ix: ContainerIx| self.container(ix).map(|container| container.namespace);
+        let subnet = self.address_of(ix).map(subnet_24);
+        let is_colocated = |other: &ContainerIx| {
+            namespace_of(*other) == namespace_of(ix)
+                || by_subnet && subnet.is_some() && self.address_of(*other).map(subnet_24) == subnet
         };
-        self.servers().map(|(ix, _)| ix).filter(there).collect()
+        self.servers().map(|(ix, _)| ix).filter(is_colocated).collect()
     }
 
     /// A container's IP address on its first network; `None` if it is on no bridge network.
     pub fn address_of(&self, ix: ContainerIx) -> Option<Ipv4Addr> {
-        let home = self.container(ix)?.namespace;
-        self.namespaces.get(usize::from(home.0))?.addresses.first().map(|(_, ip)| *ip)
+        let namespace_ix = self.container(ix)?.namespace;
+        self.namespaces.get(usize::from(namespace_ix.0))?.addresses.first().map(|(_, ip)| *ip)
     }
 }
 

@@ -86,11 +86,11 @@ impl RandomDelay {
         if self == RandomDelay::none() {
             return None;
         }
-        let drawn = rng.next_u64() | 1;
-        let halvings = u64::from(drawn.leading_zeros());
+        let random = rng.next_u64() | 1;
+        let halvings = u64::from(random.leading_zeros());
         // The bits below the leading one interpolate between two halvings.
-        let below = drawn.wrapping_shl(halvings as u32).wrapping_shl(1) >> 44;
-        let steps = ((halvings + 1) << 20) - below;
+        let fraction = random.wrapping_shl(halvings as u32).wrapping_shl(1) >> 44;
+        let steps = ((halvings + 1) << 20) - fraction;
         Some(self.base_us + ((self.median_us * steps) >> 20))
     }
 }
@@ -301,8 +301,8 @@ impl Spec {
     ///
     /// Each gets a copy of `config` bound to its address, and is named `address:port`. The servers
     /// are not joined into a cluster.
-    pub fn loopback(start: Time, config: &Config, at: &[(Ipv4Addr, u16)]) -> Spec {
-        let containers = at.iter().map(|&(ip, port)| loopback_server(config, ip, port)).collect();
+    pub fn loopback(start: Time, config: &Config, addresses: &[(Ipv4Addr, u16)]) -> Spec {
+        let containers = addresses.iter().map(|&(ip, port)| loopback_server(config, ip, port)).collect();
         Spec {
             project: "loopback".into(),
             start,
@@ -320,7 +320,7 @@ impl Spec {
     /// containers that use the host's network.
     pub fn is_host_only(&self) -> bool {
         // A Docker container's name cannot contain a colon.
-        self.networks.is_empty() && self.containers.iter().all(|own| own.name.contains(':'))
+        self.networks.is_empty() && self.containers.iter().all(|container| container.name.contains(':'))
     }
     /// The container with this index.
     pub fn container(&self, ix: ContainerIx) -> Option<&Container> {
@@ -328,9 +328,9 @@ impl Spec {
     }
     /// Finds a container by its name, or else by its service name.
     pub fn find(&self, name: &str) -> Option<ContainerIx> {
-        let by =
+        let position_by =
             |pick: fn(&Container) -> &str| self.containers.iter().position(|c| pick(c) == name);
-        by(|c| &c.name).or_else(|| by(|c| &c.service)).map(|ix| ContainerIx(ix as u16))
+        position_by(|c| &c.name).or_else(|| position_by(|c| &c.service)).map(|ix| ContainerIx(ix as u16))
     }
 }
 

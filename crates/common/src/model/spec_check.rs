@@ -51,15 +51,15 @@ impl Spec {
 
     /// The version of the command-line tool at a place: that of its server, or else of the first one.
     pub fn tool_profile(&self, at: Place) -> Profile {
-        let here = self.servers().find(|(ix, _)| at == Place::Container(*ix));
-        here.or_else(|| self.servers().next())
+        let local_server = self.servers().find(|(ix, _)| at == Place::Container(*ix));
+        local_server.or_else(|| self.servers().next())
             .map(|(_, server)| server.config.profile())
             .unwrap_or_default()
     }
 
     /// Whether every server starts without a `nodes.conf`.
     pub fn is_fresh(&self) -> bool {
-        self.shared_nodes_conf.is_none() && self.servers().all(|(_, own)| own.nodes_conf.is_none())
+        self.shared_nodes_conf.is_none() && self.servers().all(|(_, server)| server.nodes_conf.is_none())
     }
 
     /// Validates indices, durations, node IDs and settings, but not whether a cluster will form.
@@ -69,28 +69,28 @@ impl Spec {
     /// # Errors
     /// The path of the first invalid field, such as `containers[2].namespace`.
     pub fn check(&self) -> Result<(), String> {
-        let fits = |holds: bool, part: &str| if holds { Ok(()) } else { Err(part.to_owned()) };
-        let most = usize::from(u16::MAX);
-        fits(self.start <= Time::LATEST_START, "start")?;
-        fits(is_valid_latency(self.latency), "latency")?;
-        fits(is_valid_wait(self.disk_sync), "disk_sync")?;
-        fits(is_valid_wait(self.wake_up_delay), "wake_up")?;
-        fits(self.containers.len() < most, "containers")?;
-        fits(self.namespaces.len() < most, "namespaces")?;
-        fits(self.networks.len() < most, "networks")?;
+        let require = |holds: bool, part: &str| if holds { Ok(()) } else { Err(part.to_owned()) };
+        let max_count = usize::from(u16::MAX);
+        require(self.start <= Time::LATEST_START, "start")?;
+        require(is_valid_latency(self.latency), "latency")?;
+        require(is_valid_wait(self.disk_sync), "disk_sync")?;
+        require(is_valid_wait(self.wake_up_delay), "wake_up")?;
+        require(self.containers.len() < max_count, "containers")?;
+        require(self.namespaces.len() < max_count, "namespaces")?;
+        require(self.networks.len() < max_count, "networks")?;
         for (n, network) in self.networks.iter().enumerate() {
-            fits(network.prefix <= 32, &format!("networks[{n}].prefix"))?;
+            require(network.prefix <= 32, &format!("networks[{n}].prefix"))?;
         }
         for (n, namespace) in self.namespaces.iter().enumerate() {
             self.check_namespace(namespace).map_err(|part| format!("namespaces[{n}].{part}"))?;
         }
         let mut ids = BTreeSet::new();
         for (n, container) in self.containers.iter().enumerate() {
-            let named = |part: &str| format!("containers[{n}].{part}");
-            self.check_container(container).map_err(|part| named(&part))?;
+            let path_of = |part: &str| format!("containers[{n}].{part}");
+            self.check_container(container).map_err(|part| path_of(&part))?;
             if let Program::Server(server) = &container.program {
-                let new = server.node_id.is_none_or(|id| ids.insert(id));
-                fits(new, &named("program.node_id"))?;
+                let is_unique = server.node_id.is_none_or(|id| ids.insert(id));
+                require(is_unique, &path_of("program.node_id"))?;
             }
         }
         Ok(())
@@ -100,8 +100,8 @@ impl Spec {
         if namespace.owner.is_some_and(|ix| self.container(ix).is_none()) {
             return Err("owner".into());
         }
-        let leads = |&(NetworkIx(net), _): &_| usize::from(net) < self.networks.len();
-        if namespace.addresses.iter().all(leads) { Ok(()) } else { Err("addresses".into()) }
+        let has_network = |&(NetworkIx(net), _): &_| usize::from(net) < self.networks.len();
+        if namespace.addresses.iter().all(has_network) { Ok(()) } else { Err("addresses".into()) }
     }
 
     fn check_container(&self, container: &Container) -> Result<(), String> {
@@ -109,21 +109,21 @@ impl Spec {
         if self.namespaces.len() < usize::from(container.namespace.0) {
             return Err("namespace".into());
         }
-        let dependencies = container.depends_on.iter().all(|dependency| {
-            let waits = match dependency.condition {
+        let are_dependencies_valid = container.depends_on.iter().all(|dependency| {
+            let is_valid_condition = match dependency.condition {
                 // The health check repeats after each interval, so an interval of zero would loop forever.
                 DependencyCondition::Healthy { interval } => {
                     interval != Millis(0) && is_valid_duration(interval)
                 }
                 DependencyCondition::Started | DependencyCondition::Completed => true,
             };
-            waits && self.container(dependency.container).is_some()
+            is_valid_condition && self.container(dependency.container).is_some()
         });
-        if !dependencies {
+        if !are_dependencies_valid {
             return Err("depends_on".into());
         }
-        let leads = |ix: ContainerIx| self.container(ix).is_some_and(|own| own.parent.is_none());
-        if container.parent.is_some_and(|ix| !leads(ix)) {
+        let is_top_level = |ix: ContainerIx| self.container(ix).is_some_and(|other| other.parent.is_none());
+        if container.parent.is_some_and(|ix| !is_top_level(ix)) {
             return Err("inside".into());
         }
         match &container.program {
@@ -141,9 +141,9 @@ fn is_valid_latency(latency: Latency) -> bool {
     latency.base_us <= MAX_DURATION_US && latency.jitter_us <= MAX_DURATION_US
 }
 
-/// Whether a wait is within the limit. Its random part can be up to 64 times `half_us`.
-fn is_valid_wait(wait: RandomDelay) -> bool {
-    wait.base_us <= MAX_DURATION_US && wait.median_us <= MAX_DURATION_US / 64
+/// Whether a delay is within the limit. Its random part can be up to 64 times `median_us`.
+fn is_valid_wait(delay: RandomDelay) -> bool {
+    delay.base_us <= MAX_DURATION_US && delay.median_us <= MAX_DURATION_US / 64
 }
 
 fn is_valid_duration(span: Millis) -> bool {

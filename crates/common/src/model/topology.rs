@@ -35,17 +35,17 @@ impl Topology {
 
 /// Derives the `nodes.conf` of the node `me` from a shared one in which no line is marked `myself`. `None` if that has
 /// no line for `me`.
-pub fn for_node(known: &str, me: NodeId) -> Option<String> {
+pub fn for_node(shared_conf: &str, me: NodeId) -> Option<String> {
     let id = format!("{me} ");
-    let line = if known.starts_with(&id) { 0 } else { known.find(&format!("\n{id}"))? + 1 };
-    let address = line + id.len();
-    let flags = address + known[address..].find(' ')? + 1;
-    let (before, rest) = known.split_at(flags);
+    let line_start = if shared_conf.starts_with(&id) { 0 } else { shared_conf.find(&format!("\n{id}"))? + 1 };
+    let address_start = line_start + id.len();
+    let flags = address_start + shared_conf[address_start..].find(' ')? + 1;
+    let (before, rest) = shared_conf.split_at(flags);
     let (flags, after) = rest.split_once(' ')?;
     // A node never flags itself as failed or without an address.
-    let own = flags.split(',').filter(|flag| !["fail", "fail?", "noaddr"].contains(flag));
-    let own: Vec<&str> = std::iter::once("myself").chain(own).collect();
-    Some(format!("{before}{} {after}", own.join(",")))
+    let own_flags = flags.split(',').filter(|flag| !["fail", "fail?", "noaddr"].contains(flag));
+    let own_flags: Vec<&str> = std::iter::once("myself").chain(own_flags).collect();
+    Some(format!("{before}{} {after}", own_flags.join(",")))
 }
 
 /// One line of `CLUSTER NODES`: a node as the reporting node sees it.
@@ -228,19 +228,19 @@ impl NodeLine {
 impl FromStr for Address {
     type Err = InvalidTopology;
     fn from_str(text: &str) -> Result<Address, InvalidTopology> {
-        let (place, hostname) = match text.split_once(',') {
-            Some((place, name)) => (place, Some(name.to_owned()).filter(|name| !name.is_empty())),
+        let (endpoint, hostname) = match text.split_once(',') {
+            Some((endpoint, name)) => (endpoint, Some(name.to_owned()).filter(|name| !name.is_empty())),
             None => (text, None),
         };
         // Redis versions before 4 print no bus port.
-        let (client, bus_port) = match place.rsplit_once('@') {
+        let (client, bus_port) = match endpoint.rsplit_once('@') {
             Some((client, bus_port)) => (client, Some(field("bus port", bus_port)?)),
-            None => (place, None),
+            None => (endpoint, None),
         };
         let (ip, port) = client.rsplit_once(':').ok_or_else(|| invalid_field("address")(text))?;
         let port: u16 = field("port", port)?;
-        let usual = if port == 0 { 0 } else { port.saturating_add(10_000) };
-        Ok(Address { ip: ip.to_owned(), port, bus_port: bus_port.unwrap_or(usual), hostname })
+        let default_bus_port = if port == 0 { 0 } else { port.saturating_add(10_000) };
+        Ok(Address { ip: ip.to_owned(), port, bus_port: bus_port.unwrap_or(default_bus_port), hostname })
     }
 }
 

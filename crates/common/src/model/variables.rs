@@ -71,30 +71,30 @@ impl<'a> Variables<'a> {
 
     /// Reads the variables from an environment.
     pub fn read(environment: &'a BTreeMap<String, String>) -> Self {
-        let mut found = Variables::default();
+        let mut variables = Variables::default();
         for (name, value) in environment {
             match name.as_str() {
-                HOST => found.host = Some(value),
-                ZONE => found.zone = Some(value),
-                PLACEMENT => found.placement = Some(Placement::named(value).ok_or(value.as_str())),
+                HOST => variables.host = Some(value),
+                ZONE => variables.zone = Some(value),
+                PLACEMENT => variables.placement = Some(Placement::named(value).ok_or(value.as_str())),
                 ADDRESS => {
                     let parts = value.rsplit_once(':');
-                    found.listed_address =
+                    variables.listed_address =
                         parts.and_then(|(host, port)| Some((host, port.parse().ok()?)));
                 }
-                LISTED => found.listed = Some(Json(value.into(), PhantomData)),
-                SUPERVISED => found.is_supervised = true,
-                LISTING_GAPS => found.listing_gaps = Some(Json(value.into(), PhantomData)),
-                SERVER_GAPS => found.server_gaps = Some(Json(value.into(), PhantomData)),
-                CREATE_PAIRS => found.create_pairs = Some(Json(value.into(), PhantomData)),
-                CREATE_OFFSET => found.create_offset_us = value.parse().ok(),
-                KEEP_CR => found.keeps_cr = true,
-                STDIN_OPEN => found.is_stdin_open = true,
-                AWAIT_DAEMON => found.awaits_daemon = true,
+                LISTED => variables.listed = Some(Json(value.into(), PhantomData)),
+                SUPERVISED => variables.is_supervised = true,
+                LISTING_GAPS => variables.listing_gaps = Some(Json(value.into(), PhantomData)),
+                SERVER_GAPS => variables.server_gaps = Some(Json(value.into(), PhantomData)),
+                CREATE_PAIRS => variables.create_pairs = Some(Json(value.into(), PhantomData)),
+                CREATE_OFFSET => variables.create_offset_us = value.parse().ok(),
+                KEEP_CR => variables.keeps_cr = true,
+                STDIN_OPEN => variables.is_stdin_open = true,
+                AWAIT_DAEMON => variables.awaits_daemon = true,
                 _ => {}
             }
         }
-        found
+        variables
     }
 
     /// The names and encoded values of the variables that are set.

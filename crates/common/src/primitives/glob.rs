@@ -11,8 +11,8 @@ pub fn matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
                 return (0..=text.len()).any(|skip| matches(rest, &text[skip..]));
             }
             b'[' if !text.is_empty() => {
-                let (hit, after) = match_class(rest, text[0]);
-                if !hit {
+                let (is_match, after) = match_class(rest, text[0]);
+                if !is_match {
                     return false;
                 }
                 pattern = after;
@@ -22,8 +22,8 @@ pub fn matches(mut pattern: &[u8], mut text: &[u8]) -> bool {
                     (b'\\', [escaped, after @ ..]) => (*escaped, after),
                     _ => (first, rest),
                 };
-                let any = first == b'?';
-                if text.is_empty() || !any && text[0] != wanted {
+                let is_wildcard = first == b'?';
+                if text.is_empty() || !is_wildcard && text[0] != wanted {
                     return false;
                 }
                 pattern = after;
@@ -40,21 +40,21 @@ fn match_class(pattern: &[u8], c: u8) -> (bool, &[u8]) {
         [b'^', rest @ ..] => (true, rest),
         _ => (false, pattern),
     };
-    let mut hit = false;
+    let mut is_match = false;
     loop {
         rest = match rest {
-            [] => return (hit != inverted, rest),
-            [b']', after @ ..] => return (hit != inverted, after),
-            [b'\\', one, after @ ..] => {
-                hit |= *one == c;
+            [] => return (is_match != inverted, rest),
+            [b']', after @ ..] => return (is_match != inverted, after),
+            [b'\\', byte, after @ ..] => {
+                is_match |= *byte == c;
                 after
             }
             [a, b'-', b, after @ ..] => {
-                hit |= (*a.min(b)..=*a.max(b)).contains(&c);
+                is_match |= (*a.min(b)..=*a.max(b)).contains(&c);
                 after
             }
-            [one, after @ ..] => {
-                hit |= *one == c;
+            [byte, after @ ..] => {
+                is_match |= *byte == c;
                 after
             }
         };

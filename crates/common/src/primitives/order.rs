@@ -18,12 +18,12 @@ pub trait Arrange<T> {
 
 impl<T> Arrange<T> for [T] {
     fn arrange(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
-        let mut places = sorted_positions(self.len(), &mut |a, b| compare(&self[a], &self[b]));
-        for at in 0..places.len() {
-            while places[at] != at {
-                let to = places[at];
+        let mut positions = sorted_positions(self.len(), &mut |a, b| compare(&self[a], &self[b]));
+        for at in 0..positions.len() {
+            while positions[at] != at {
+                let to = positions[at];
                 self.swap(at, to);
-                places.swap(at, to);
+                positions.swap(at, to);
             }
         }
     }
@@ -33,11 +33,11 @@ impl<T> Arrange<T> for [T] {
 fn sorted_positions(count: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     let mut order: Vec<usize> = (0..count).collect();
     order.sort_by(|&a, &b| compare(a, b));
-    let mut places = vec![0; count];
-    for (place, from) in order.into_iter().enumerate() {
-        places[from] = place;
+    let mut positions = vec![0; count];
+    for (position, from) in order.into_iter().enumerate() {
+        positions[from] = position;
     }
-    places
+    positions
 }
 
 /// A `BTreeMap` or `BTreeSet`, for which `collect` would instantiate a sort.

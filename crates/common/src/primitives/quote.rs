@@ -154,8 +154,8 @@ pub mod serde_bytes {
 
 /// Quotes an argument for a POSIX shell, unless it needs no quoting.
 pub fn for_shell(word: &str) -> String {
-    let fine = |letter: char| letter.is_ascii_alphanumeric() || "-_./:,=@%+".contains(letter);
-    if !word.is_empty() && word.chars().all(fine) {
+    let is_safe = |letter: char| letter.is_ascii_alphanumeric() || "-_./:,=@%+".contains(letter);
+    if !word.is_empty() && word.chars().all(is_safe) {
         return word.to_owned();
     }
     format!("'{}'", word.replace('\'', "'\\''"))

@@ -65,7 +65,7 @@ pub enum ProtocolError {
 impl ProtocolError {
     /// The text of the error reply. It can contain a byte of the input, so it need not be UTF-8.
     pub fn text(self) -> Bytes {
-        let said = match self {
+        let reason = match self {
             ProtocolError::InlineTooBig => "too big inline request",
             ProtocolError::UnbalancedQuotes => "unbalanced quotes in request",
             ProtocolError::CountTooBig => "too big mbulk count string",
@@ -80,7 +80,7 @@ impl ProtocolError {
                 return text.into();
             }
         };
-        format!("ERR Protocol error: {said}").into()
+        format!("ERR Protocol error: {reason}").into()
     }
 }
 

@@ -147,8 +147,8 @@ impl Reply {
             Reply::ByProtocol(forms) => forms[usize::from(resp3)].encode_into(protocol, out),
             Reply::WithProtocol(protocol, reply) => reply.encode_into(*protocol, out),
             Reply::Map(pairs) => {
-                let (mark, len) = if resp3 { (b'%', pairs.len()) } else { (b'*', pairs.len() * 2) };
-                line(out, mark, len.to_string().as_bytes());
+                let (type_byte, len) = if resp3 { (b'%', pairs.len()) } else { (b'*', pairs.len() * 2) };
+                line(out, type_byte, len.to_string().as_bytes());
                 for (key, value) in pairs {
                     key.encode_into(protocol, out);
                     value.encode_into(protocol, out);
@@ -169,23 +169,23 @@ fn bulk_pieces(len: usize, each: &mut impl FnMut(RespChunk)) {
     each(RespChunk::Small(2));
 }
 
-fn line(out: &mut Vec<u8>, mark: u8, text: &[u8]) {
-    out.push(mark);
+fn line(out: &mut Vec<u8>, type_byte: u8, text: &[u8]) {
+    out.push(type_byte);
     out.extend_from_slice(text);
     out.extend_from_slice(b"\r\n");
 }
 
-fn bulk(out: &mut Vec<u8>, mark: u8, parts: &[&[u8]]) {
+fn bulk(out: &mut Vec<u8>, type_byte: u8, parts: &[&[u8]]) {
     let len: usize = parts.iter().map(|p| p.len()).sum();
-    line(out, mark, len.to_string().as_bytes());
+    line(out, type_byte, len.to_string().as_bytes());
     for part in parts {
         out.extend_from_slice(part);
     }
     out.extend_from_slice(b"\r\n");
 }
 
-fn aggregate(out: &mut Vec<u8>, mark: u8, items: &[Reply], protocol: Protocol) {
-    line(out, mark, items.len().to_string().as_bytes());
+fn aggregate(out: &mut Vec<u8>, type_byte: u8, items: &[Reply], protocol: Protocol) {
+    line(out, type_byte, items.len().to_string().as_bytes());
     for item in items {
         item.encode_into(protocol, out);
     }

@@ -168,23 +168,23 @@ impl SlotSet {
     /// The slots that are in this set but not in `other`.
     #[must_use]
     pub fn without(&self, other: &SlotSet) -> SlotSet {
-        let mut left = SlotSet::EMPTY;
+        let mut remaining = SlotSet::EMPTY;
         let mut keep = |first: u16, end: u16| {
             if first < end {
-                left.runs.push(Run { first, last: end - 1 });
-                left.len += end - first;
+                remaining.runs.push(Run { first, last: end - 1 });
+                remaining.len += end - first;
             }
         };
         for run in &self.runs {
             let mut next = run.first;
-            let hides = |hole: &&Run| hole.first <= run.last;
-            for hole in other.runs[other.run_index_from(run.first)..].iter().take_while(hides) {
+            let may_overlap = |hole: &&Run| hole.first <= run.last;
+            for hole in other.runs[other.run_index_from(run.first)..].iter().take_while(may_overlap) {
                 keep(next, hole.first);
                 next = hole.last + 1;
             }
             keep(next, run.last + 1);
         }
-        left
+        remaining
     }
     /// Iterates over the slots in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = Slot> + '_ {
@@ -254,29 +254,29 @@ mod check {
                 1 => Slot(Slot::COUNT - 1 - rng.below(40) as u16),
                 _ => Slot(rng.below(u64::from(Slot::COUNT)) as u16),
             };
-            let there = &mut bitmap[slot.index()];
+            let is_set = &mut bitmap[slot.index()];
             let add = rng.below(2) == 0;
             let changed = if add { set.insert(slot) } else { set.remove(slot) };
-            assert_eq!(changed, *there != add);
-            *there = add;
+            assert_eq!(changed, *is_set != add);
+            *is_set = add;
         }
         assert!(Slot::all().all(|slot| set.contains(slot) == bitmap[slot.index()]));
-        let held: Vec<Slot> = Slot::all().filter(|slot| bitmap[slot.index()]).collect();
-        assert_eq!(set.iter().collect::<Vec<_>>(), held);
-        assert_eq!(usize::from(set.len()), held.len());
-        assert_eq!(set, held.into_iter().collect());
+        let expected: Vec<Slot> = Slot::all().filter(|slot| bitmap[slot.index()]).collect();
+        assert_eq!(set.iter().collect::<Vec<_>>(), expected);
+        assert_eq!(usize::from(set.len()), expected.len());
+        assert_eq!(set, expected.into_iter().collect());
         assert_eq!(set, SlotSet::of_ranges(set.ranges()));
         let other: SlotSet = (0..3000).map(|_| Slot(rng.below(16_384) as u16)).collect();
         let left = set.iter().filter(|&slot| !other.contains(slot));
         assert_eq!(set.without(&other), left.collect(), "what the other has not");
         assert_eq!(set.without(&SlotSet::EMPTY), set);
         let slots = [7, 3, 4, 0, 9, 1].map(Slot);
-        let wild = SlotSet::of_ranges(vec![
+        let unordered = SlotSet::of_ranges(vec![
             (slots[0], slots[4]),
             (slots[4], slots[0]),
             (slots[3], slots[5]),
         ]);
-        assert_eq!(wild.to_string(), "0-1 7-9");
+        assert_eq!(unordered.to_string(), "0-1 7-9");
         assert!(set.ranges().windows(2).all(|pair| pair[0].1.0 + 1 < pair[1].0.0), "no two touch");
     }
 }

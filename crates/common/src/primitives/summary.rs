@@ -17,11 +17,11 @@ pub fn find(file: &'static str, name: &str) -> Option<&'static str> {
     let sentence = |wanted: &str| {
         file.lines()
             .filter_map(|line| line.split_once(": "))
-            .find(|(own, _)| names_match(own, wanted))
+            .find(|(listed, _)| names_match(listed, wanted))
     };
     // Every command with subcommands has a `HELP` subcommand, and they all share one summary.
     let help = || name.to_ascii_lowercase().ends_with("help").then(|| sentence("help")).flatten();
-    sentence(name).or_else(help).map(|(_, does)| does)
+    sentence(name).or_else(help).map(|(_, summary)| summary)
 }
 
 /// Whether 7.0.15 has a command of this name in lower case: `get`, `config` or `config|get`.
@@ -38,9 +38,9 @@ pub(crate) fn has_subcommands(name: &str) -> bool {
     names.any(|(container, _)| container == name)
 }
 
-fn names_match(own: &str, wanted: &str) -> bool {
-    let plain = |byte: u8| if byte == b'|' { b' ' } else { byte.to_ascii_lowercase() };
-    own.len() == wanted.len() && own.bytes().eq(wanted.bytes().map(plain))
+fn names_match(listed: &str, wanted: &str) -> bool {
+    let normalize = |byte: u8| if byte == b'|' { b' ' } else { byte.to_ascii_lowercase() };
+    listed.len() == wanted.len() && listed.bytes().eq(wanted.bytes().map(normalize))
 }
 
 #[cfg(test)]

@@ -32,12 +32,12 @@ impl Tokens for Token {
     type Read = String;
     fn of(read: String) -> Token {
         static SORTED: Mutex<Vec<Token>> = Mutex::new(Vec::new());
-        let mut known = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
-        let place = known.partition_point(|token| **token < *read);
-        if known.get(place).is_none_or(|token| *token != read) {
-            known.insert(place, read.leak());
+        let mut interned = SORTED.lock().unwrap_or_else(PoisonError::into_inner);
+        let index = interned.partition_point(|token| **token < *read);
+        if interned.get(index).is_none_or(|token| *token != read) {
+            interned.insert(index, read.leak());
         }
-        known[place]
+        interned[index]
     }
 }
 

@@ -80,19 +80,19 @@ impl Evidence {
 }
 
 pub(super) fn of(survey: &ClusterSurvey<'_>, cause: &Cause) -> Vec<Evidence> {
-    let mut all = Collector { survey, evidence: Vec::new() };
+    let mut collector = Collector { survey, evidence: Vec::new() };
     let observers = &[survey.available_masters(), survey.available.clone()].concat();
     match cause {
         Cause::NoMajority { lost, .. } => {
-            all.flags(observers, lost);
-            all.state(observers);
+            collector.flags(observers, lost);
+            collector.state(observers);
         }
         Cause::FailingOver { master, replicas }
         | Cause::NotDetected { master, replicas }
-        | Cause::NotReplaced { master, replicas } => all.flags(replicas, &[*master]),
+        | Cause::NotReplaced { master, replicas } => collector.flags(replicas, &[*master]),
         Cause::NoReplica { master, .. } => {
-            all.flags(observers, &cause.nodes());
-            all.add_first(observers, &|ix| {
+            collector.flags(observers, &cause.nodes());
+            collector.add_first(observers, &|ix| {
                 (!survey.peer(ix, *master)?.has_replicas())
                     .then_some(Statement::ListsNoReplica(*master))
             });
@@ -100,29 +100,29 @@ pub(super) fn of(survey: &ClusterSurvey<'_>, cause: &Cause) -> Vec<Evidence> {
         Cause::StaleReplica { replicas, .. }
         | Cause::UnsyncedReplica { replicas, .. }
         | Cause::WrongCredentials { replicas, .. }
-        | Cause::SnapshotVersion { replicas, .. } => all.link(replicas),
+        | Cause::SnapshotVersion { replicas, .. } => collector.link(replicas),
         Cause::FailoverDisabled { master, replicas } => {
-            all.add_first(replicas, &|ix| {
+            collector.add_first(replicas, &|ix| {
                 survey.has_flag(ix, ix, Flags::NOFAILOVER).then_some(Statement::NoFailover)
             });
-            all.flags(replicas, &[*master]);
+            collector.flags(replicas, &[*master]);
         }
         Cause::TooFewReplicas { master, lost, .. } => {
-            all.good_replicas(*master);
-            all.flags(&[*master], lost);
+            collector.good_replicas(*master);
+            collector.flags(&[*master], lost);
         }
-        Cause::NotCreated | Cause::UncoveredSlots { .. } => all.coverage(observers),
-        &Cause::OpenSlot { slot, source, target, .. } => all.open_slot(slot, source, target),
-        Cause::IdentityLost { node, .. } => all.flags(observers, &[*node]),
-        Cause::NoAddress { node, peer } => all.flags(&[*node], &[*peer]),
-        Cause::Partition { nodes, .. } => all.flags(nodes, &survey.available_masters()),
+        Cause::NotCreated | Cause::UncoveredSlots { .. } => collector.coverage(observers),
+        &Cause::OpenSlot { slot, source, target, .. } => collector.open_slot(slot, source, target),
+        Cause::IdentityLost { node, .. } => collector.flags(observers, &[*node]),
+        Cause::NoAddress { node, peer } => collector.flags(&[*node], &[*peer]),
+        Cause::Partition { nodes, .. } => collector.flags(nodes, &survey.available_masters()),
         Cause::SharedNetwork { nodes, .. } | Cause::Unreachable { nodes } => {
-            all.flags(observers, nodes)
+            collector.flags(observers, nodes)
         }
-        Cause::WrongAddress { .. } | Cause::AddressesChanged { .. } => all.address(&cause.nodes()),
+        Cause::WrongAddress { .. } | Cause::AddressesChanged { .. } => collector.address(&cause.nodes()),
         Cause::Recovering { .. } | Cause::Unknown => {
-            all.state(observers);
-            all.flags(observers, &survey.masters);
+            collector.state(observers);
+            collector.flags(observers, &survey.masters);
         }
         Cause::ClientsCutOff { .. }
         | Cause::FailedSave { .. }
@@ -135,8 +135,8 @@ pub(super) fn of(survey: &ClusterSurvey<'_>, cause: &Cause) -> Vec<Evidence> {
         | Cause::Restarting { .. }
         | Cause::WritesPaused { .. } => {}
     }
-    all.evidence.truncate(MAX_STATEMENTS);
-    all.evidence
+    collector.evidence.truncate(MAX_STATEMENTS);
+    collector.evidence
 }
 
 struct Collector<'a> {
@@ -160,16 +160,16 @@ impl Collector<'_> {
     fn add_first(
         &mut self,
         nodes: &[ContainerIx],
-        says: &dyn Fn(ContainerIx) -> Option<Statement>,
+        statement_of: &dyn Fn(ContainerIx) -> Option<Statement>,
     ) {
         let mut running = nodes.iter().filter(|ix| self.survey.is_running(**ix));
-        let found = running.find_map(|&node| Some(Evidence { node, statement: says(node)? }));
+        let found = running.find_map(|&node| Some(Evidence { node, statement: statement_of(node)? }));
         self.evidence.extend(found);
     }
 
     /// Adds how these peers are flagged by the first observer that flags any.
     fn flags(&mut self, observers: &[ContainerIx], peers: &[ContainerIx]) {
-        let (survey, before) = (self.survey, self.evidence.len());
+        let (survey, len_before) = (self.survey, self.evidence.len());
         let kinds = [Statement::MarksFailed, Statement::Suspects, Statement::HasNoAddress];
         for &node in observers.iter().filter(|ix| survey.is_running(**ix)) {
             for (flag, kind) in [Flags::FAIL, Flags::PFAIL, Flags::NOADDR].into_iter().zip(kinds) {
@@ -178,7 +178,7 @@ impl Collector<'_> {
                     self.evidence.push(Evidence { node, statement: kind(flagged) });
                 }
             }
-            if before < self.evidence.len() {
+            if len_before < self.evidence.len() {
                 return;
             }
         }
@@ -202,9 +202,9 @@ impl Collector<'_> {
     fn link(&mut self, replicas: &[ContainerIx]) {
         let survey = self.survey;
         self.add_first(replicas, &|ix| {
-            let never = has_never_synced(survey.world, ix);
-            let description = if never { Statement::NeverSynced } else { Statement::LinkDown };
-            (!survey.node(ix).replication().link_is_up()).then_some(description)
+            let never_synced = has_never_synced(survey.world, ix);
+            let statement = if never_synced { Statement::NeverSynced } else { Statement::LinkDown };
+            (!survey.node(ix).replication().link_is_up()).then_some(statement)
         });
     }
 

@@ -66,13 +66,13 @@ impl DiagnosisFormatter<'_> {
 
     /// Formats one piece of evidence, such as `7003 suspects 7001 and 7002 (fail?).`
     pub fn evidence(&self, evidence: &Evidence) -> String {
-        let one = std::slice::from_ref;
+        let as_slice = std::slice::from_ref;
         let (id, peers, value): (_, &[ContainerIx], _) = match &evidence.statement {
             Statement::Suspects(peers) => ("evidence-suspects", peers, None),
             Statement::MarksFailed(peers) => ("evidence-marks-failed", peers, None),
             Statement::HasNoAddress(peers) => ("evidence-no-address", peers, None),
-            Statement::ListsAt(peer, at) => ("evidence-lists-at", one(peer), Some(at.clone())),
-            Statement::ListsNoReplica(master) => ("evidence-no-replica", one(master), None),
+            Statement::ListsAt(peer, at) => ("evidence-lists-at", as_slice(peer), Some(at.clone())),
+            Statement::ListsNoReplica(master) => ("evidence-no-replica", as_slice(master), None),
             Statement::NoFailover => ("evidence-no-failover", &[], None),
             Statement::Migrating(slot) => ("evidence-migrating", &[], Some(slot.to_string())),
             Statement::Importing(slot) => ("evidence-importing", &[], Some(slot.to_string())),
@@ -90,8 +90,8 @@ impl DiagnosisFormatter<'_> {
     }
 
     /// The sentence that says whether waiting helps, such as `Waiting does not help.`
-    pub fn self_recovery(&self, waiting: SelfRecovery) -> String {
-        text(self.lang, "diagnosis-waiting", &[("helps", waiting.name().into())])
+    pub fn self_recovery(&self, recovery: SelfRecovery) -> String {
+        text(self.lang, "diagnosis-waiting", &[("helps", recovery.name().into())])
     }
 
     /// Each cause with its evidence indented, then whether waiting helps. Empty for a healthy cluster.

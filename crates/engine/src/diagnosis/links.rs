@@ -33,16 +33,16 @@ impl Links {
         for (n, &a) in running.iter().enumerate() {
             for &b in &running[..n] {
                 let is_open = allows_connection(world, a, b, Port::Bus);
-                let there = is_open && has_address(world, a, b);
-                let back = is_open && has_address(world, b, a);
+                let a_reaches_b = is_open && has_address(world, a, b);
+                let b_reaches_a = is_open && has_address(world, b, a);
                 // Nodes that have lost each other's address never suspect each other.
-                if there
-                    || back
+                if a_reaches_b
+                    || b_reaches_a
                     || is_open && is_unaddressed(world, a, b) && is_unaddressed(world, b, a)
                 {
                     links.join(a, b);
                 }
-                if !(there && back) {
+                if !(a_reaches_b && b_reaches_a) {
                     broken.push((a, b));
                 }
             }
@@ -76,6 +76,7 @@ fn suspected(world: &World, running: &[ContainerIx]) -> Vec<ContainerIx> {
     running.iter().copied().filter(|ix| is_suspected[usize::from(ix.0)]).collect()
 }
 
+/// Whether `observer` flags `ix` as `noaddr`, and neither as PFAIL nor as FAIL.
 fn is_unaddressed(world: &World, observer: ContainerIx, ix: ContainerIx) -> bool {
     let flags = world
         .node(observer)
@@ -116,8 +117,8 @@ pub(super) fn wrong_announcement(
         (Port::Client, config.announce_port, config.port),
         (Port::Bus, config.announce_bus_port, config.bus_port()),
     ];
-    ports.into_iter().find_map(|(port, announced, own)| {
-        let at = HostPort::new(host, if announced == 0 { own } else { announced });
+    ports.into_iter().find_map(|(port, announced, listening)| {
+        let at = HostPort::new(host, if announced == 0 { listening } else { announced });
         let peers = running.iter().filter(|peer| **peer != ix).map(|peer| Place::Container(*peer));
         let mut callers = peers.chain((port == Port::Client).then_some(Place::Host));
         let is_wrong = (announced != 0 || config.announce_ip.is_some())

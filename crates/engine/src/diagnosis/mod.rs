@@ -88,12 +88,12 @@ struct CheckResults {
 }
 
 impl CheckResults {
-    fn add(&mut self, cause: Cause, waiting: SelfRecovery) {
-        self.outages.push((cause, waiting));
+    fn add(&mut self, cause: Cause, recovery: SelfRecovery) {
+        self.outages.push((cause, recovery));
     }
 
     fn self_recovery(&self) -> Option<SelfRecovery> {
-        self.outages.iter().map(|(_, waiting)| *waiting).max()
+        self.outages.iter().map(|(_, recovery)| *recovery).max()
     }
 }
 
@@ -101,18 +101,18 @@ impl Diagnosis {
     /// Diagnoses the present state, without simulating anything.
     pub fn of(world: &World) -> Diagnosis {
         let survey = ClusterSurvey::of(world);
-        let found = check(&survey);
-        let otherwise =
-            if found.warnings.is_empty() { SelfRecovery::Yes } else { SelfRecovery::No };
-        let self_recovery = found.self_recovery().unwrap_or(otherwise);
-        let warnings = found.warnings.into_iter().map(|cause| (cause, SelfRecovery::No));
+        let results = check(&survey);
+        let without_outage =
+            if results.warnings.is_empty() { SelfRecovery::Yes } else { SelfRecovery::No };
+        let self_recovery = results.self_recovery().unwrap_or(without_outage);
+        let warnings = results.warnings.into_iter().map(|cause| (cause, SelfRecovery::No));
         let finding = |(cause, self_recovery)| Finding {
             evidence: evidence::of(&survey, &cause),
             cause,
             self_recovery,
         };
-        let findings = found.outages.into_iter().chain(warnings).map(finding).collect();
-        Diagnosis { findings, is_down: found.is_down, self_recovery }
+        let findings = results.outages.into_iter().chain(warnings).map(finding).collect();
+        Diagnosis { findings, is_down: results.is_down, self_recovery }
     }
 
     /// Whether nothing was found.
@@ -132,18 +132,18 @@ fn check(survey: &ClusterSurvey<'_>) -> CheckResults {
         return CheckResults::default();
     }
     let is_down = !survey.service.spans.iter().all(|span| is_served(world, span));
-    let mut found = CheckResults { is_down, ..CheckResults::default() };
+    let mut results = CheckResults { is_down, ..CheckResults::default() };
     if is_down && slots::is_not_created(survey) {
         let may_be_created =
             world.is_job_running() || world.container_ixs().any(|ix| world.will_start(ix));
-        found.add(Cause::NotCreated, SelfRecovery::No.uncertain_if(may_be_created));
-        return found;
+        results.add(Cause::NotCreated, SelfRecovery::No.uncertain_if(may_be_created));
+        return results;
     }
-    failover::check(survey, &mut found);
-    network::check(survey, &mut found);
-    slots::check(survey, &mut found);
-    replication::check(survey, &mut found);
-    network::explain(survey, &mut found);
-    recovery::check(survey, &mut found);
-    found
+    failover::check(survey, &mut results);
+    network::check(survey, &mut results);
+    slots::check(survey, &mut results);
+    replication::check(survey, &mut results);
+    network::explain(survey, &mut results);
+    recovery::check(survey, &mut results);
+    results
 }

@@ -21,65 +21,65 @@ impl ClusterSurvey<'_> {
 }
 
 /// Finds the masters that clients cannot reach, although no failover replaces them.
-pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
     let world = survey.world;
     let masters = select(&survey.available_masters(), &|ix| !admits_clients(world, ix));
     if !masters.is_empty() {
         let is_in_doubt = masters.iter().all(|ix| survey.may_be_replaced(*ix));
-        found.add(Cause::ClientsCutOff { masters }, SelfRecovery::No.uncertain_if(is_in_doubt));
+        results.add(Cause::ClientsCutOff { masters }, SelfRecovery::No.uncertain_if(is_in_doubt));
     }
-    let mut seen = Vec::new();
+    let mut reported_peers = Vec::new();
     for (node, peer) in survey.missing_addresses() {
-        if survey.is_running(peer) && survey.masters.contains(&peer) && !seen.contains(&peer) {
-            seen.push(peer);
+        if survey.is_running(peer) && survey.masters.contains(&peer) && !reported_peers.contains(&peer) {
+            reported_peers.push(peer);
             // The peer's own PING brings its address back, and gossip that of a suspected peer.
             let may_learn = has_address(world, peer, node)
                 || survey.links.suspected.contains(&peer)
                 || survey.has_flag(peer, node, FAILING);
             let is_in_doubt = may_learn || !survey.starting.is_empty();
-            found.add(Cause::NoAddress { node, peer }, SelfRecovery::No.uncertain_if(is_in_doubt));
+            results.add(Cause::NoAddress { node, peer }, SelfRecovery::No.uncertain_if(is_in_doubt));
             // The node redirects clients to `:0`.
-            found.is_down = true;
+            results.is_down = true;
         }
     }
     for &node in survey.running.iter().rev() {
         let Some((at, port)) = wrong_announcement(world, &survey.running, node) else { continue };
         let cause = Cause::WrongAddress { node, announced: at.to_string() };
         let misleads_clients = port == Port::Client && survey.masters.contains(&node);
-        found.is_down |= misleads_clients;
+        results.is_down |= misleads_clients;
         if misleads_clients {
             let is_in_doubt = !survey.available_replicas(node).is_empty();
-            found.outages.insert(0, (cause, SelfRecovery::No.uncertain_if(is_in_doubt)));
-        } else if found.is_down {
-            found.outages.insert(0, (cause, SelfRecovery::Uncertain));
+            results.outages.insert(0, (cause, SelfRecovery::No.uncertain_if(is_in_doubt)));
+        } else if results.is_down {
+            results.outages.insert(0, (cause, SelfRecovery::Uncertain));
         } else {
-            found.warnings.insert(0, cause);
+            results.warnings.insert(0, cause);
         }
     }
 }
 
 /// Prepends the network or identity faults that explain why the nodes in the findings are lost. Nodes that are simply
 /// stopped or frozen need none.
-pub(super) fn explain(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
-    if !found.is_down && found.outages.is_empty() {
+pub(super) fn explain(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
+    if !results.is_down && results.outages.is_empty() {
         return;
     }
     let world = survey.world;
-    let mut named = survey.lost_masters();
-    found.outages.iter().for_each(|(cause, _)| named.extend(cause.nodes()));
-    named.extend(select(&survey.masters, &|ix| is_failed_for_some(survey, ix)));
+    let mut affected = survey.lost_masters();
+    results.outages.iter().for_each(|(cause, _)| affected.extend(cause.nodes()));
+    affected.extend(select(&survey.masters, &|ix| is_failed_for_some(survey, ix)));
     let mut causes = shared_networks(survey);
-    causes.extend([partition(survey, found), changed_addresses(survey)]);
-    causes.retain(|cause| cause.parts().1.iter().any(|ix| named.contains(ix)));
+    causes.extend([partition(survey, results), changed_addresses(survey)]);
+    causes.retain(|cause| cause.parts().1.iter().any(|ix| affected.contains(ix)));
     causes.extend(survey.former_ids.iter().map(|&(node, id)| Cause::IdentityLost { node, id }));
     let stays_offline = |ix| world.has_lost_network(ix) && !world.will_start(ix);
-    let waiting = if survey.is_majority_offline(&stays_offline) {
+    let recovery = if survey.is_majority_offline(&stays_offline) {
         SelfRecovery::No
     } else {
-        found.self_recovery().unwrap_or(SelfRecovery::Uncertain)
+        results.self_recovery().unwrap_or(SelfRecovery::Uncertain)
     };
     for cause in causes.into_iter().rev() {
-        found.outages.insert(0, (cause, waiting));
+        results.outages.insert(0, (cause, recovery));
     }
 }
 
@@ -87,21 +87,21 @@ fn shared_networks(survey: &ClusterSurvey<'_>) -> Vec<Cause> {
     let (world, spec) = (survey.world, survey.world.spec());
     let offline: Vec<ContainerIx> =
         world.nodes().map(|(ix, _)| ix).filter(|ix| world.has_lost_network(*ix)).collect();
-    let home = |ix| spec.container(ix).map(|container| container.namespace);
+    let namespace_of = |ix| spec.container(ix).map(|container| container.namespace);
     let owners = spec.namespaces.iter().filter_map(|namespace| namespace.owner);
     owners
         .map(|owner| Cause::SharedNetwork {
             owner,
-            nodes: select(&offline, &|ix| home(ix) == home(owner)),
+            nodes: select(&offline, &|ix| namespace_of(ix) == namespace_of(owner)),
         })
         .collect()
 }
 
 /// The nodes that rules keep from the available ones, or from the master that waits for them.
-fn partition(survey: &ClusterSurvey<'_>, found: &CheckResults) -> Cause {
+fn partition(survey: &ClusterSurvey<'_>, results: &CheckResults) -> Cause {
     let world = survey.world;
     let is_awaited = |ix| {
-        let mut causes = found.outages.iter().map(|(cause, _)| cause);
+        let mut causes = results.outages.iter().map(|(cause, _)| cause);
         causes.any(|it| matches!(it, Cause::TooFewReplicas { lost, .. } if lost.contains(&ix)))
     };
     let (mut nodes, mut is_one_way) = (Vec::new(), true);

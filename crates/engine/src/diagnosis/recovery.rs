@@ -9,24 +9,24 @@ use crate::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 
-pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
     let (world, masters) = (survey.world, survey.available_masters());
-    if found.is_down && !survey.starting.is_empty() {
+    if results.is_down && !survey.starting.is_empty() {
         // A server may fail to start, or start without its files.
-        found.add(Cause::Restarting { nodes: survey.starting.clone() }, SelfRecovery::Uncertain);
+        results.add(Cause::Restarting { nodes: survey.starting.clone() }, SelfRecovery::Uncertain);
     }
     let paused = select(&masters, &|ix| {
         world.local_slot_status(ix) == SlotStatus::Silent(NoReplyReason::Busy)
             || survey.node(ix).clients().pause_for(world.now(), PausePurpose::Command).is_some()
     });
-    found.is_down |= !paused.is_empty();
-    if !found.is_down || Some(SelfRecovery::Yes) < found.self_recovery() && paused.is_empty() {
+    results.is_down |= !paused.is_empty();
+    if !results.is_down || Some(SelfRecovery::Yes) < results.self_recovery() && paused.is_empty() {
         return;
     }
     let is_in_doubt =
         masters.iter().any(|ix| has_ineligible_replica(survey, *ix) && survey.may_be_replaced(*ix));
     if !paused.is_empty() {
-        found.add(
+        results.add(
             Cause::WritesPaused { masters: paused },
             SelfRecovery::Yes.uncertain_if(is_in_doubt),
         );
@@ -34,16 +34,16 @@ pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
     let nodes =
         select(&masters, &|ix| matches!(world.local_slot_status(ix), SlotStatus::Refused(_)));
     let is_stuck = nodes.iter().any(|ix| awaits_former_owner(survey, *ix));
-    if found.outages.is_empty() && !nodes.is_empty() && !is_stuck && !survey.is_disturbed() {
-        found.add(
+    if results.outages.is_empty() && !nodes.is_empty() && !is_stuck && !survey.is_disturbed() {
+        results.add(
             Cause::Recovering { nodes },
             SelfRecovery::Yes.uncertain_if(is_in_doubt || survey.is_unstable()),
         );
-    } else if found.outages.is_empty() {
-        found.add(Cause::Unknown, SelfRecovery::Uncertain);
+    } else if results.outages.is_empty() {
+        results.add(Cause::Unknown, SelfRecovery::Uncertain);
     } else if is_stuck || is_in_doubt || !nodes.is_empty() && survey.is_disturbed() {
-        for (_, waiting) in &mut found.outages {
-            *waiting = SelfRecovery::Uncertain.max(*waiting);
+        for (_, recovery) in &mut results.outages {
+            *recovery = SelfRecovery::Uncertain.max(*recovery);
         }
     }
 }

@@ -23,20 +23,20 @@ impl ClusterSurvey<'_> {
         master: ContainerIx,
         replicas: &[ContainerIx],
     ) -> Vec<Cause> {
-        let Some(source) = self.world.config_of(master) else { return Vec::new() };
+        let Some(master_config) = self.world.config_of(master) else { return Vec::new() };
         let config = |ix| self.node(ix).config();
         let rejected =
-            select(replicas, &|ix| !accepts_replica(self.world.node(master), source, config(ix)));
-        let older = select(replicas, &|ix| !config(ix).profile().can_load(source.profile()));
+            select(replicas, &|ix| !accepts_replica(self.world.node(master), master_config, config(ix)));
+        let incompatible = select(replicas, &|ix| !config(ix).profile().can_load(master_config.profile()));
         let causes = [
             Cause::WrongCredentials { master, replicas: rejected },
-            Cause::SnapshotVersion { master, replicas: older },
+            Cause::SnapshotVersion { master, replicas: incompatible },
         ];
         causes.into_iter().filter(|cause| !cause.parts().1.is_empty()).collect()
     }
 }
 
-pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
+pub(super) fn check(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
     for master in survey.available_masters() {
         let replicas = select(survey.replicas(master), &|ix| survey.is_running(ix));
         let unlinked = select(&replicas, &|ix| !survey.node(ix).replication().link_is_up());
@@ -45,22 +45,22 @@ pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
         let usable = replicas.iter().filter(|ix| can_sync(survey, **ix, master));
         let has_enough = usable.take(needed as usize).count() == needed as usize;
         if has_enough && !survey.lacks_good_replicas(master) {
-            found.warnings.extend(obstacles);
+            results.warnings.extend(obstacles);
             continue;
         }
         let is_in_doubt = survey.is_unstable()
             || survey.may_be_replaced(master)
             || !has_enough && (survey.is_disputed(master) || may_get_replica(survey, master));
-        let waiting =
+        let recovery =
             if has_enough { SelfRecovery::Yes } else { SelfRecovery::No }.uncertain_if(is_in_doubt);
         if has_enough {
-            found.warnings.extend(obstacles);
+            results.warnings.extend(obstacles);
         } else {
-            found.outages.extend(obstacles.into_iter().map(|cause| (cause, waiting)));
+            results.outages.extend(obstacles.into_iter().map(|cause| (cause, recovery)));
         }
         let mut lost = select(&survey.lost_replicas(master), &|ix| !survey.is_running(ix));
         lost.extend(select(&replicas, &|ix| !reaches(survey, ix, master)));
-        found.add(Cause::TooFewReplicas { master, needed, lost }, waiting);
+        results.add(Cause::TooFewReplicas { master, needed, lost }, recovery);
     }
 }
 
@@ -109,8 +109,8 @@ pub(super) fn has_spare_replica(survey: &ClusterSurvey<'_>) -> bool {
 fn is_spare(survey: &ClusterSurvey<'_>, ix: ContainerIx) -> bool {
     let (view, config) = (survey.node(ix).cluster(), survey.node(ix).config());
     let Some(master) = view.me().master().map(|master| view.peer(master)) else { return false };
-    let runs = |id| survey.world.container_of_any_id(id).is_some_and(|ix| survey.is_available(ix));
+    let is_running = |id| survey.world.container_of_any_id(id).is_some_and(|ix| survey.is_available(ix));
     let siblings = master.replicas().map(|it| view.peer(it));
-    let working = siblings.filter(|it| !it.has_failed() || runs(it.id())).count();
+    let working = siblings.filter(|it| !it.has_failed() || is_running(it.id())).count();
     config.allow_replica_migration && (config.migration_barrier.max(1) as usize) < working
 }

@@ -21,7 +21,7 @@ impl ClusterSurvey<'_> {
 /// slot's new owner does not send `ASK`. Nodes in `gone` count as lost.
 pub fn broken_migrations(
     world: &World,
-    service: &SlotAvailability,
+    slot_availability: &SlotAvailability,
     gone: &[ContainerIx],
 ) -> SlotSet {
     let is_master = |ix: ContainerIx| {
@@ -31,7 +31,7 @@ pub fn broken_migrations(
     let mut slots = SlotSet::EMPTY;
     for (ix, node) in world.nodes() {
         let view = node.cluster();
-        let owns = |slot| service.of(slot).owner == Some(ix);
+        let owns = |slot| slot_availability.of(slot).owner == Some(ix);
         let migrating = view.all_migrating().filter(|(slot, _)| owns(*slot));
         for (slot, peer) in migrating.chain(view.all_importing().filter(|(slot, _)| !owns(*slot))) {
             if is_master(ix)
@@ -58,14 +58,14 @@ pub(super) fn is_not_created(survey: &ClusterSurvey<'_>) -> bool {
             && survey.available_masters().iter().any(is_new)
 }
 
-pub(super) fn check(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
-    if found.is_down {
-        check_coverage(survey, found);
+pub(super) fn check(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
+    if results.is_down {
+        check_coverage(survey, results);
     }
-    check_migrations(survey, found);
+    check_migrations(survey, results);
 }
 
-fn check_coverage(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
+fn check_coverage(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
     let unowned = survey.service.spans.iter().filter(|span| span.status == SlotStatus::Unowned);
     let ranges: Vec<(Slot, Slot)> = unowned.map(|span| (span.first, span.last)).collect();
     let views = || survey.available.iter().map(|ix| survey.node(*ix).cluster());
@@ -83,43 +83,43 @@ fn check_coverage(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
         let is_in_doubt = survey.world.is_job_running()
             || !survey.starting.is_empty()
             || ranges.iter().all(may_be_claimed);
-        return found
+        return results
             .add(Cause::UncoveredSlots { ranges }, SelfRecovery::No.uncertain_if(is_in_doubt));
     }
     let mut refusing = views().filter(|view| view.me().owns_slots() && !view.state_ok());
     if let Some(view) = refusing.find(|view| view.assigned_count() < Slot::COUNT) {
         let missing: SlotSet = Slot::all().filter(|slot| view.owner(*slot).is_none()).collect();
         // The slots have owners, and this master may still receive their claims.
-        found.add(Cause::UncoveredSlots { ranges: missing.ranges() }, SelfRecovery::Uncertain);
+        results.add(Cause::UncoveredSlots { ranges: missing.ranges() }, SelfRecovery::Uncertain);
     }
 }
 
-fn check_migrations(survey: &ClusterSurvey<'_>, found: &mut CheckResults) {
+fn check_migrations(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
     let world = survey.world;
     let cut_off = select(&survey.running, &|ix| !survey.is_available(ix));
     let broken = broken_migrations(world, &survey.service, &cut_off);
-    let mut seen = SlotSet::EMPTY;
+    let mut checked_slots = SlotSet::EMPTY;
     for ix in select(&survey.available, &|ix| !survey.node(ix).cluster().is_replica()) {
         let (view, rules) = (survey.node(ix).cluster(), survey.node(ix).config().profile().rules());
-        let other = |peer| container_with_id(world, view.peer(peer).id());
-        let outgoing = view.all_migrating().map(|(slot, peer)| (slot, Some(ix), other(peer)));
-        let incoming = view.all_importing().map(|(slot, peer)| (slot, other(peer), Some(ix)));
+        let container_of = |peer| container_with_id(world, view.peer(peer).id());
+        let outgoing = view.all_migrating().map(|(slot, peer)| (slot, Some(ix), container_of(peer)));
+        let incoming = view.all_importing().map(|(slot, peer)| (slot, container_of(peer), Some(ix)));
         for (slot, source, target) in outgoing.chain(incoming) {
             let has_job = world.is_job_running();
-            if seen.contains(slot) || has_job && !broken.contains(slot) {
+            if checked_slots.contains(slot) || has_job && !broken.contains(slot) {
                 continue;
             }
-            seen.insert(slot);
+            checked_slots.insert(slot);
             let stops_target = target.is_some_and(|it| awaits_failed_owner(survey, it, slot));
             let cause = Cause::OpenSlot { slot, source, target, stops_target };
             if broken.contains(slot) || redirects_back(survey, slot) {
                 let may_follow = rules.replicated_setslot && broken.contains(slot);
                 let is_in_doubt =
                     has_job || may_follow || survey.is_unstable() || survey.may_be_replaced(ix);
-                found.add(cause, SelfRecovery::No.uncertain_if(is_in_doubt));
-                found.is_down = true;
+                results.add(cause, SelfRecovery::No.uncertain_if(is_in_doubt));
+                results.is_down = true;
             } else {
-                found.warnings.push(cause);
+                results.warnings.push(cause);
             }
         }
     }

@@ -60,6 +60,7 @@ impl<'a> ClusterSurvey<'a> {
         }
     }
 
+    /// Surveys the present state. Unlike `assuming`, it keeps only cluster members in `running`.
     pub(super) fn of(world: &'a World) -> ClusterSurvey<'a> {
         let mut survey = ClusterSurvey::assuming(world, &[], &[]);
         survey.masters = survey.service.owners();
@@ -79,17 +80,17 @@ impl<'a> ClusterSurvey<'a> {
     /// best master, preferring one that clients can reach.
     fn main_side(&self) -> Vec<ContainerIx> {
         let voters = self.voters();
-        let hears = |a, b| {
+        let can_reach = |a, b| {
             let may_be_joined = self.links.are_joined(a, b) || !self.starting.is_empty();
             may_be_joined && allows_connection(self.world, a, b, Port::Bus)
         };
-        let votes = |ix| voters.iter().filter(|voter| hears(ix, **voter)).count();
+        let votes = |ix| voters.iter().filter(|voter| can_reach(ix, **voter)).count();
         if voters.iter().any(|ix| self.is_majority(votes(*ix))) {
             return select(&self.running, &|ix| self.is_majority(votes(ix)));
         }
         let best =
             voters.iter().rev().max_by_key(|ix| (admits_clients(self.world, **ix), votes(**ix)));
-        select(&self.running, &|ix| best.is_none_or(|best| hears(ix, *best)))
+        select(&self.running, &|ix| best.is_none_or(|best| can_reach(ix, *best)))
     }
 
     /// The masters that are running or about to start, on any side of a partition.
@@ -132,7 +133,7 @@ impl<'a> ClusterSurvey<'a> {
     }
 
     pub(super) fn former_id(&self, ix: ContainerIx) -> Option<NodeId> {
-        self.former_ids.iter().find(|(own, _)| *own == ix).map(|(_, id)| *id)
+        self.former_ids.iter().find(|(server, _)| *server == ix).map(|(_, id)| *id)
     }
 
     /// The entry for `ix` in the `observer`'s node table.
@@ -157,12 +158,12 @@ impl<'a> ClusterSurvey<'a> {
     /// The replicas that are frozen or cut off, and the stopped ones that the cluster remembers.
     pub(super) fn lost_replicas(&self, master: ContainerIx) -> Vec<ContainerIx> {
         let mut lost = select(self.replicas(master), &|ix| !self.is_available(ix));
-        let known = self.running.iter().find_map(|ix| Some((*ix, self.peer(*ix, master)?)));
-        if let Some((observer, peer)) = known {
+        let observed = self.running.iter().find_map(|ix| Some((*ix, self.peer(*ix, master)?)));
+        if let Some((observer, peer)) = observed {
             let view = self.node(observer).cluster();
-            let listed =
+            let remembered =
                 peer.replicas().filter_map(|it| container_with_id(self.world, view.peer(it).id()));
-            lost.extend(listed.filter(|ix| self.world.node(*ix).is_none()));
+            lost.extend(remembered.filter(|ix| self.world.node(*ix).is_none()));
         }
         lost
     }
@@ -203,10 +204,10 @@ impl<'a> ClusterSurvey<'a> {
     /// Whether late or lost packets, or a wrong clock, may keep nodes suspecting each other.
     pub(super) fn is_disturbed(&self) -> bool {
         let (world, latency) = (self.world, self.world.latency());
-        let delay_us = world.rules().fold(0, |most, rule| match rule.verdict {
-            RuleEffect::Slow(delay_us) => delay_us.max(most),
+        let delay_us = world.rules().fold(0, |longest, rule| match rule.verdict {
+            RuleEffect::Slow(delay_us) => delay_us.max(longest),
             RuleEffect::Lossy(_) => u64::MAX,
-            RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset | RuleEffect::Pass => most,
+            RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset | RuleEffect::Pass => longest,
         });
         let delay_us = delay_us.saturating_add(latency.base_us).saturating_add(latency.jitter_us);
         let is_disturbed = |&ix: &ContainerIx| {

@@ -18,10 +18,10 @@ pub(super) fn own_namespace(spec: &Spec, at: Place) -> Option<&Namespace> {
 
 /// The addresses of the host that lead to the lab's servers, including those that the servers announce.
 pub(super) fn host_addresses(spec: &Spec) -> BTreeSet<SocketAddrV4> {
-    let mut all = BTreeSet::new();
+    let mut addresses = BTreeSet::new();
     for (ix, server) in spec.servers() {
         let port = server.config.port;
-        let own: Vec<(Ipv4Addr, u16)> =
+        let endpoints: Vec<(Ipv4Addr, u16)> =
             match (own_namespace(spec, Place::Container(ix)), server.config.bind.first()) {
                 (Some(namespace), _) => {
                     let published =
@@ -31,17 +31,17 @@ pub(super) fn host_addresses(spec: &Spec) -> BTreeSet<SocketAddrV4> {
                 (None, Some(&IpAddr::V4(ip))) => vec![(ip, port)],
                 (None, _) => vec![(Ipv4Addr::UNSPECIFIED, port)],
             };
-        for (ip, port) in own {
+        for (ip, port) in endpoints {
             let ip = if ip.is_unspecified() { Ipv4Addr::LOCALHOST } else { ip };
-            all.extend(
+            addresses.extend(
                 spec.host_addresses.iter().chain([&ip]).map(|ip| SocketAddrV4::new(*ip, port)),
             );
         }
     }
-    all
+    addresses
 }
 
-/// Whether a `redis-cli` with these arguments names only addresses of the lab. `host_addresses` is the result of [`host_addresses`].
+/// Whether a `redis-cli` with these arguments names only addresses of the lab. `on_host` is from [`host_addresses`].
 pub(super) fn stays_in_lab(
     spec: &Spec,
     on_host: &BTreeSet<SocketAddrV4>,

@@ -50,15 +50,15 @@ pub fn folder(
 
 fn readme(world: &World, compose: &str, lang: Lang) -> String {
     let servers = world.spec().servers().count();
-    let says = |id: &str| word(lang, id);
+    let localized = |id: &str| word(lang, id);
     let title = text(lang, "export-title", &[("count", servers.into())]);
     format!(
         "# {title}\n\n{}\n\n```console\n$ sh lab.sh\n```\n\n| | |\n|---|---|\n\
          | `{compose}` | {} |\n| `lab.sh` | {} |\n| `{TRANSCRIPT}` | {} |\n| `log.json`, `log.csv` | {} |\n",
-        says("export-says"),
-        says("export-compose"),
-        says("export-script"),
-        says("export-transcript"),
-        says("export-log")
+        localized("export-says"),
+        localized("export-compose"),
+        localized("export-script"),
+        localized("export-transcript"),
+        localized("export-log")
     )
 }

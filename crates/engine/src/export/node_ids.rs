@@ -15,12 +15,12 @@ impl NodeIds {
     pub(super) fn translate(&mut self, world: &World, command: String) -> String {
         let words = command.split(|it: char| !it.is_ascii_hexdigit());
         let ids = words.filter_map(|word| word.parse::<NodeId>().ok());
-        let named: Vec<_> =
+        let mentioned: Vec<_> =
             ids.filter_map(|id| Some((id, world.container_of_any_id(id)?))).collect();
-        if named.is_empty() {
+        if mentioned.is_empty() {
             return command;
         }
-        self.0.extend(named);
+        self.0.extend(mentioned);
         format!("with_ids {command}")
     }
 

@@ -51,9 +51,9 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
     let (mut calls, mut rules) = (calls.peekable(), Vec::new());
     for (index, entry) in entries.iter().enumerate() {
         if let Some(action) = entry.action() {
-            let told = steps.of_action(action, &entries[index..]);
+            let action_lines = steps.of_action(action, &entries[index..]);
             let restored = update_rules(world, &mut rules, action);
-            steps.lines.extend(told.into_iter().chain(restored).map(|line| (entry.at, line)));
+            steps.lines.extend(action_lines.into_iter().chain(restored).map(|line| (entry.at, line)));
         }
         while let Some(call) = calls.next_if(|call| call.after <= entry.id) {
             steps.add_call(call);
@@ -63,7 +63,7 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
     for (at, line) in steps.lines {
         let seconds = at.micros_since(world.spec().start) / 1_000_000;
         let _infallible = match line {
-            Line::Command(does) => writeln!(text, "at {seconds} {}", ids.translate(world, does)),
+            Line::Command(command) => writeln!(text, "at {seconds} {}", ids.translate(world, command)),
             Line::Comment(description) => {
                 writeln!(text, "# {seconds} s: {}", description.replace('\n', " "))
             }
@@ -135,7 +135,7 @@ impl<'a> Steps<'a> {
         None
     }
 
-    /// The step that runs redis-cli, unless it would leave the lab. `input` is the result of [`typed`] or [`piped_input`].
+    /// The step that runs redis-cli, unless it would leave the lab. `input` is from [`typed_input`] or [`piped_input`].
     fn cli(&self, at: Place, argv: &[String], input: &str) -> Line {
         if is_shell(argv)
             || addresses::stays_in_lab(self.world.spec(), &self.host_addresses, at, argv)
@@ -171,8 +171,8 @@ enum Line {
 }
 
 /// A step that only says why it is left out.
-fn skipped(why: &str) -> Line {
-    Line::Command(format!(": {}", for_shell(&format!("skipped, {why}"))))
+fn skipped(reason: &str) -> Line {
+    Line::Command(format!(": {}", for_shell(&format!("skipped, {reason}"))))
 }
 
 /// The prefix that types these lines to a command.
@@ -198,7 +198,7 @@ fn shares_network(world: &World, ix: ContainerIx) -> bool {
 
 fn start(world: &World, ix: ContainerIx) -> String {
     let container = for_shell(name(world, ix));
-    let service = world.spec().container(ix).map_or("", |own| own.service.as_str());
+    let service = world.spec().container(ix).map_or("", |entry| entry.service.as_str());
     let start = format!("start {container} {}", for_shell(service));
     if shares_network(world, ix) {
         format!("docker unpause {container} 2>/dev/null || {start}")
@@ -240,9 +240,9 @@ fn add_keys(world: &World, at: Place, spec: &AddKeys) -> Option<Line> {
 }
 
 fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
-    let named = |ix: &ContainerIx| for_shell(name(world, *ix));
+    let quoted_name = |ix: &ContainerIx| for_shell(name(world, *ix));
     let docker =
-        |does: &str, ix: &ContainerIx| vec![Line::Command(format!("docker {does} {}", named(ix)))];
+        |subcommand: &str, ix: &ContainerIx| vec![Line::Command(format!("docker {subcommand} {}", quoted_name(ix)))];
     match action {
         Action::Start(ix) | Action::Remove { node: ix, .. } if world.is_outside_project(*ix) => {
             vec![skipped(&format!("{} is not in the Compose project", name(world, *ix)))]
@@ -257,24 +257,24 @@ fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
         Action::Pause(ix) => docker("pause", ix),
         Action::Resume(ix) => docker("unpause", ix),
         Action::Terminate(ix) => {
-            vec![Line::Command(format!("docker exec {} kill 1", named(ix)))]
+            vec![Line::Command(format!("docker exec {} kill 1", quoted_name(ix)))]
         }
         Action::Crash(ix) => {
-            vec![Line::Command(format!("crash {}", named(ix)))]
+            vec![Line::Command(format!("crash {}", quoted_name(ix)))]
         }
-        Action::LosePower(all) => {
-            let names: Vec<String> = all.iter().map(named).collect();
+        Action::LosePower(containers) => {
+            let names: Vec<String> = containers.iter().map(quoted_name).collect();
             vec![Line::Command(format!("docker kill {}", names.join(" ")))]
         }
         Action::Remove { node, volumes } => {
             let volume =
                 world.spec().container(*node).and_then(|it| it.volume()).filter(|_| *volumes);
             let volume = volume.map(|it| Line::Command(format!("remove_volume {}", for_shell(it))));
-            [Line::Command(format!("remove {}", named(node)))].into_iter().chain(volume).collect()
+            [Line::Command(format!("remove {}", quoted_name(node)))].into_iter().chain(volume).collect()
         }
         Action::LoseDisk(ix) => vec![Line::Command(format!(
             "docker run --rm --volumes-from {} \"$image\" sh -c 'rm -rf /data/*'",
-            named(ix)
+            quoted_name(ix)
         ))],
         Action::Rule(rule) => network_rule_lines(world, rule),
         Action::Heal | Action::RemoveRule(_) => vec![Line::Command("heal".into())],
@@ -358,21 +358,21 @@ fn network_rule_lines(world: &World, rule: &Rule) -> Vec<Line> {
         }
     };
     let servers: Vec<ContainerIx> = world.spec().servers().map(|(ix, _)| ix).collect();
-    let inside = |group: &PlaceSet, ix: ContainerIx| group.has(Place::Container(ix));
+    let is_in = |group: &PlaceSet, ix: ContainerIx| group.has(Place::Container(ix));
     let mut lines = Vec::new();
     for &from in &servers {
         for &to in servers.iter().filter(|to| **to != from) {
-            let there = inside(&rule.from, from) && inside(&rule.to, to);
-            let back = rule.both_ways && inside(&rule.from, to) && inside(&rule.to, from);
-            if !there && !back {
+            let is_forward = is_in(&rule.from, from) && is_in(&rule.to, to);
+            let is_backward = rule.both_ways && is_in(&rule.from, to) && is_in(&rule.to, from);
+            if !is_forward && !is_backward {
                 continue;
             }
-            let home = |ix| world.spec().container(ix).map(|container| container.namespace);
+            let namespace_of = |ix| world.spec().container(ix).map(|container| container.namespace);
             let names = [from, to].map(|ix| for_shell(name(world, ix)));
             let cut = format!("cut {} {}{target}", names[0], names[1]);
             let is_on_host = own_namespace(world.spec(), Place::Container(to)).is_none();
             // iptables cannot separate servers that share an address, and the host's firewall is not the lab's.
-            lines.push(if home(from) == home(to) || is_on_host {
+            lines.push(if namespace_of(from) == namespace_of(to) || is_on_host {
                 Line::Comment(cut)
             } else {
                 Line::Command(cut)

@@ -18,24 +18,24 @@ impl TypedLines {
     pub(super) fn read(entries: &[Entry], scripts: &BTreeSet<ClientId>) -> TypedLines {
         let mut typed = TypedLines::default();
         // The interactive programs that have had no input yet.
-        let mut fresh: Vec<EntryId> = Vec::new();
-        let mut programs: Vec<EntryId> = Vec::new();
+        let mut awaiting_input: Vec<EntryId> = Vec::new();
+        let mut non_interactive: Vec<EntryId> = Vec::new();
         for entry in entries {
             match (entry.action(), entry.source) {
                 (Some(Action::OpenClient { argv, .. }), _) if reads_commands(argv) => {
-                    fresh.push(entry.id);
+                    awaiting_input.push(entry.id);
                 }
-                (Some(Action::OpenClient { .. }), _) => programs.push(entry.id),
+                (Some(Action::OpenClient { .. }), _) => non_interactive.push(entry.id),
                 (Some(Action::Type { client, line }), _) if !scripts.contains(client) => {
-                    if !typed.started.contains_key(client) && !fresh.is_empty() {
-                        typed.started.insert(*client, fresh.remove(0));
+                    if !typed.started.contains_key(client) && !awaiting_input.is_empty() {
+                        typed.started.insert(*client, awaiting_input.remove(0));
                     }
                     if let Some(start) = typed.started.get(client) {
                         typed.answers.entry(*start).or_default().push(line.clone());
                     }
                 }
                 (_, EntrySource::Client(client)) => {
-                    if let Some(start) = entry.caused_by().filter(|id| programs.contains(id)) {
+                    if let Some(start) = entry.caused_by().filter(|id| non_interactive.contains(id)) {
                         typed.started.entry(client).or_insert(start);
                     }
                 }

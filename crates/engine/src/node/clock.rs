@@ -14,15 +14,15 @@ impl Node {
     /// Loading and dataset transfers keep their remaining duration. Stored timestamps, such as key
     /// expiry times, do not move.
     pub fn on_clock_jump(&mut self, before: Time, after: Time) {
-        let moved = |until: Time| {
+        let shift = |until: Time| {
             if before <= after {
                 until.plus_micros(after.micros_since(before))
             } else {
                 Time(until.0.saturating_sub(before.micros_since(after)))
             }
         };
-        self.persistence.shift_deadlines(moved);
-        self.replication.shift_deadlines(moved);
+        self.persistence.shift_deadlines(shift);
+        self.replication.shift_deadlines(shift);
         self.cluster.on_clock_jump(before, after);
     }
 }

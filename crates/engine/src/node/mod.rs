@@ -198,10 +198,10 @@ impl Node {
             !(self.is_idle && self.has_pending_work()),
             "an idle node has no pending work"
         );
-        let goes_on =
+        let runs_again =
             !(self.is_idle && self.cluster.try_fast_sleep()) && self.run_before_sleep(now, out);
         self.fill_in_node_names(out);
-        goes_on
+        runs_again
     }
 
     /// Fills in node names in the pending log lines. Call it before the lines are taken from the outbox.
@@ -212,6 +212,7 @@ impl Node {
         }
     }
 
+    /// `before_sleep` without its fast path. Returns true if it should be called again at once.
     #[inline(never)]
     fn run_before_sleep(&mut self, now: Time, out: &mut Outbox) -> bool {
         self.apply_log_filter(out);
@@ -219,8 +220,8 @@ impl Node {
             return false;
         }
 
-        let waits = self.persistence.is_starting(now) || self.replication.is_loading();
-        let goes_on = !waits && self.in_cluster(now, out, Cluster::before_sleep);
+        let is_loading = self.persistence.is_starting(now) || self.replication.is_loading();
+        let runs_again = !is_loading && self.in_cluster(now, out, Cluster::before_sleep);
         if self.slot_migrations.is_active {
             self.migration_before_sleep(now, out);
         }
@@ -238,7 +239,7 @@ impl Node {
                 self.close_at_once(now, conn, out);
             }
         }
-        goes_on
+        runs_again
     }
 
     /// Whether a subsystem other than the cluster has work pending for the next event loop iteration.
@@ -328,9 +329,9 @@ impl Node {
                 self.cluster.accepted(now, conn, peer, local);
             }
             Input::Accepted { conn, port: Port::Client, peer, local } => {
-                let others = usize::from(self.replication.link_is_up()) + self.bus_connections();
+                let server_links = usize::from(self.replication.link_is_up()) + self.bus_connections();
                 self.in_clients(now, out, |clients, cx| {
-                    clients.accepted(conn, [peer, local], others, cx)
+                    clients.accepted(conn, [peer, local], server_links, cx)
                 });
                 if let Some(client) = self.clients.get_mut(conn) {
                     client.authenticated = self.users.is_open();
@@ -435,10 +436,10 @@ impl Node {
     }
     /// Whether this node knows the master and the slots of `other` as `other` does.
     pub fn agrees_with(&self, other: &Node) -> bool {
-        let (view, own) = (self.cluster(), other.cluster());
-        view.find(&own.myself()).map(|ix| view.peer(ix)).is_some_and(|seen| {
-            let master = seen.master().map(|ix| view.peer(ix).id());
-            master == own.my_master() && seen.slots() == own.me().slots()
+        let (view, other_view) = (self.cluster(), other.cluster());
+        view.find(&other_view.myself()).map(|ix| view.peer(ix)).is_some_and(|record| {
+            let master = record.master().map(|ix| view.peer(ix).id());
+            master == other_view.my_master() && record.slots() == other_view.me().slots()
         })
     }
 

@@ -142,10 +142,10 @@ pub fn route(
     if let Some(down) = refused_while_down(query, cluster, config) {
         return down;
     }
-    let open = keys.migrating.is_some() || keys.importing;
+    let is_open = keys.migrating.is_some() || keys.importing;
     // With a replicated SETSLOT a replica has open slots too.
     let is_replica = || cluster.is_replica() && config.profile().rules().replicated_setslot;
-    if open && query.is_migrate && !is_replica() {
+    if is_open && query.is_migrate && !is_replica() {
         return Route::Here;
     }
     let slot = keys.slot;
@@ -158,8 +158,8 @@ pub fn route(
         };
     }
     if keys.importing && query.asking && (!is_replica() || query.readonly && !query.writes) {
-        let split = keys.has_multiple_keys && 0 < keys.missing;
-        return if split { Route::TryAgain } else { Route::Here };
+        let is_split = keys.has_multiple_keys && 0 < keys.missing;
+        return if is_split { Route::TryAgain } else { Route::Here };
     }
     let me = cluster.me();
     let may_read = (query.readonly || query.is_shard_pubsub) && !query.writes;
@@ -172,6 +172,7 @@ pub fn route(
     }
 }
 
+/// `Ok(None)` if the query has no keys. `Err` if the slot is unassigned or the keys span slots.
 fn inspect_keys(
     query: &Query<'_>,
     cluster: &Cluster,
@@ -184,7 +185,7 @@ fn inspect_keys(
         owner == PeerIx::MYSELF || query.readonly && cluster.me().master() == Some(owner)
     });
     let importing = migrating.is_none() && cluster.importing(slot).is_some();
-    let counted = (migrating.is_some() || importing) && !query.is_shard_pubsub;
+    let counts_keys = (migrating.is_some() || importing) && !query.is_shard_pubsub;
     let mut keys = Keys {
         slot,
         owner,
@@ -201,7 +202,7 @@ fn inspect_keys(
             }
             keys.has_multiple_keys = true;
         }
-        if counted {
+        if counts_keys {
             *(if is_here(key) { &mut keys.present } else { &mut keys.missing }) += 1;
         }
     }
@@ -224,9 +225,9 @@ fn refused_while_down(query: &Query<'_>, cluster: &Cluster, config: &Config) -> 
     }
 }
 
-/// The endpoint that clients are given for node `of`, following `cluster-preferred-endpoint-type`.
-pub fn endpoint(cluster: &Cluster, config: &Config, of: PeerIx) -> Endpoint {
-    let peer = cluster.peer(of);
+/// The endpoint that clients are given for node `ix`, following `cluster-preferred-endpoint-type`.
+pub fn endpoint(cluster: &Cluster, config: &Config, ix: PeerIx) -> Endpoint {
+    let peer = cluster.peer(ix);
     let host = match config.preferred_endpoint_type {
         EndpointType::Ip => peer.ip().map(|ip| ip.to_string()).unwrap_or_default(),
         EndpointType::Hostname => peer.hostname().map_or("?", |name| name).into(),

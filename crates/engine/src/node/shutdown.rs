@@ -57,10 +57,10 @@ impl Node {
         argv: &Argv,
         out: &mut Outbox,
     ) -> Option<Reply> {
-        let Some(asked) = parse(argv, self.profile.rules().shutdown_failover) else {
+        let Some(request) = parse(argv, self.profile.rules().shutdown_failover) else {
             return Some(Reply::error("ERR syntax error"));
         };
-        let ShutdownRequest::ShutDown(flags) = asked else {
+        let ShutdownRequest::ShutDown(flags) = request else {
             return Some(self.abort_shutdown(now, out));
         };
         if self.shutdown.is_none() {
@@ -165,10 +165,10 @@ impl Node {
         };
         let replicas = || self.cluster.me().replicas().map(|ix| self.cluster.peer(ix));
         // Behind NAT a replica's two addresses differ.
-        let same = replicas().find(|peer| {
+        let matching = replicas().find(|peer| {
             peer.port() == port && peer.ip().is_some_and(|ip| ip.to_string() == address)
         });
-        let id = same
+        let id = matching
             .or_else(|| replicas().next())
             .map(|peer| peer.id())
             .unwrap_or(slotlab_common::primitives::NodeId::ZERO);
@@ -181,11 +181,11 @@ impl Node {
         let Some(master) = self.replication.master().filter(|_| self.cluster.is_replica()) else {
             return;
         };
-        let first = out.log.lines.len();
+        let first_new_line = out.log.lines.len();
         self.in_cluster(now, out, |cluster, cx| {
             cluster.begin_manual_failover(ManualMode::Force, cx)
         });
-        if let Some(line) = out.log.lines.get_mut(first) {
+        if let Some(line) = out.log.lines.get_mut(first_new_line) {
             let client = format!(
                 "id=0 addr={master} laddr=0.0.0.0:0 fd=8 name=*redacted* user=*redacted* lib-name= lib-ver="
             );
@@ -201,6 +201,7 @@ enum ShutdownRequest {
     ShutDown(ShutdownFlags),
 }
 
+/// Parses the options of `SHUTDOWN`. `None` is a syntax error.
 fn parse(argv: &Argv, has_failover: bool) -> Option<ShutdownRequest> {
     let mut flags = ShutdownFlags::default();
     let mut abort = false;

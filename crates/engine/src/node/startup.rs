@@ -43,13 +43,13 @@ impl Node {
         Node::boot_pinned(now, server, disk, None, None, seed, out)
     }
 
-    /// Like [`Node::boot`]. `read` is the already parsed `nodes.conf`, if the caller parsed it once for all nodes with
+    /// Like [`Node::boot`]. `parsed_conf` is the `nodes.conf`, if the caller parsed it once for all nodes with
     /// the same file, and `pins` fixes the node's random choices.
     pub(crate) fn boot_pinned(
         now: Time,
         server: &Server,
         disk: &Disk,
-        read: Option<FoundConf>,
+        parsed_conf: Option<FoundConf>,
         pins: Option<Box<NodePins>>,
         seed: Seed,
         out: &mut Outbox,
@@ -61,7 +61,7 @@ impl Node {
         out.log.announce_early(&config);
         let (conf, identity) =
             (disk.nodes_conf.as_deref(), Identity { preset: server.node_id, pins });
-        let cluster = Cluster::boot(now, &config, conf, read, identity, &mut rng, out);
+        let cluster = Cluster::boot(now, &config, conf, parsed_conf, identity, &mut rng, out);
         let exits = |out: &Outbox| out.effects.iter().any(|it| matches!(it, Effect::Exit { .. }));
         let mut lines_before_exit = out.log.lines.len();
         let replication = Replication::boot(now, &mut rng);

@@ -45,8 +45,8 @@ impl Node {
                 if config.allow_reads_when_down { Route::DownForWrites } else { Route::Down };
             return WriteHandling::Reject(route.static_text().unwrap_or_default());
         }
-        let few = self.replication.good_replicas() < config.min_replicas_to_write;
-        if few && 0 < config.min_replicas_max_lag {
+        let lacks_replicas = self.replication.good_replicas() < config.min_replicas_to_write;
+        if lacks_replicas && 0 < config.min_replicas_max_lag {
             return WriteHandling::Reject(NO_REPLICAS_ERROR);
         }
         if self.is_loading(now) {

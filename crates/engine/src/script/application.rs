@@ -45,7 +45,7 @@ fn parse(words: &mut DirectiveArgs) -> Result<Arguments, ScriptError> {
     let (mut at, mut via, mut options, mut workloads) = (None, Vec::new(), Vec::new(), Vec::new());
     let (mut user, mut password, mut has_lists) = (None, None, false);
     while let Some(word) = words.next() {
-        let mut read = || -> Result<(), ScriptError> {
+        let mut parse_option = || -> Result<(), ScriptError> {
             match word.as_str() {
                 "client" => {
                     config = ClientConfig::parse(&words.require()?).map_err(|it| it.to_string())?;
@@ -67,7 +67,7 @@ fn parse(words: &mut DirectiveArgs) -> Result<Arguments, ScriptError> {
             }
             Ok(())
         };
-        read().map_err(|it| if it.is_empty() { format!("{word} needs a value") } else { it })?;
+        parse_option().map_err(|it| if it.is_empty() { format!("{word} needs a value") } else { it })?;
     }
     if 1 < workloads.len() + usize::from(has_lists) {
         return Err("use only one of set, incr, push, or keys and seed".into());

@@ -47,14 +47,15 @@ pub fn blocks(text: &str) -> Vec<Block> {
     found
 }
 
+/// Reads a block's expected output, starting after its first `----` line.
 fn output<'a>(lines: &mut std::iter::Peekable<impl Iterator<Item = &'a str>>) -> String {
-    let doubled = lines.next_if(|line| *line == RULE).is_some();
+    let is_doubled = lines.next_if(|line| *line == RULE).is_some();
     let mut output = String::new();
     while let Some(line) = lines.next() {
-        if doubled && line == RULE && lines.next_if(|next| *next == RULE).is_some() {
+        if is_doubled && line == RULE && lines.next_if(|next| *next == RULE).is_some() {
             break;
         }
-        if !doubled && line.is_empty() {
+        if !is_doubled && line.is_empty() {
             break;
         }
         output += line;
@@ -63,21 +64,21 @@ fn output<'a>(lines: &mut std::iter::Peekable<impl Iterator<Item = &'a str>>) ->
     output
 }
 
-/// Returns the transcript with each block's output replaced by what `say` returns for its input.
+/// Returns the transcript with each block's output replaced by what `run` returns for its input.
 ///
 /// To run a transcript, pass a closure that calls [`Runner::run`](super::Runner::run).
-pub fn rewritten(text: &str, mut say: impl FnMut(&str) -> String) -> String {
+pub fn rewritten(text: &str, mut run: impl FnMut(&str) -> String) -> String {
     let mut out = String::new();
     for block in blocks(text) {
         out += &block.comment;
         if !block.input.is_empty() {
-            let said = say(&block.input);
-            let said = said.trim_end_matches('\n');
+            let printed = run(&block.input);
+            let printed = printed.trim_end_matches('\n');
             // A line of `INFO` that consists of only `\r\n` also reads back as blank.
-            let doubled = said.lines().any(str::is_empty) || said.is_empty();
+            let is_doubled = printed.lines().any(str::is_empty) || printed.is_empty();
             let (open, close) =
-                if doubled { ("----\n----\n", "\n----\n----\n") } else { ("----\n", "\n") };
-            out += &format!("{}\n{open}{said}{close}", block.input);
+                if is_doubled { ("----\n----\n", "\n----\n----\n") } else { ("----\n", "\n") };
+            out += &format!("{}\n{open}{printed}{close}", block.input);
         }
         out.push('\n');
     }

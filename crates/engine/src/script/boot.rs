@@ -45,8 +45,8 @@ pub fn loopback_of(
     for (name, value) in directives {
         apply(&mut config, name, value)?;
     }
-    let at: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
-    let mut spec = Spec::loopback(START, &config, &at);
+    let addresses: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
+    let mut spec = Spec::loopback(START, &config, &addresses);
     for (n, container) in spec.containers.iter_mut().enumerate() {
         container.service = (usize::from(first_port) + n).to_string();
     }
@@ -137,8 +137,8 @@ impl Runner {
     pub(super) fn servers(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let count = words.number()?;
         self.boot(count, words)?;
-        let history = self.timeline_mut()?;
-        history.seek(history.origin().plus_micros(start_up_us(count)));
+        let timeline = self.timeline_mut()?;
+        timeline.seek(timeline.origin().plus_micros(start_up_us(count)));
         self.last_shown = None;
         Ok(format!("{count} servers\n"))
     }
@@ -149,21 +149,21 @@ impl Runner {
             return Err("so many replicas cannot be shared evenly".into());
         }
         self.boot(masters + replicas, words)?;
-        let history = self.timeline_mut()?;
-        history.seek(history.origin().plus_micros(start_up_us(masters + replicas)));
+        let timeline = self.timeline_mut()?;
+        timeline.seek(timeline.origin().plus_micros(start_up_us(masters + replicas)));
         let mut argv: Vec<String> = ["--cluster", "create"].map(String::from).into();
         argv.extend(
             (0..masters + replicas).map(|n| format!("127.0.0.1:{}", u64::from(FIRST_PORT) + n)),
         );
         argv.extend(["--cluster-replicas".into(), (replicas / masters).to_string()]);
         argv.push("--cluster-yes".into());
-        let said = self.job(Action::RunJob { at: Place::Host, argv, stdin: None })?;
-        if !said.contains("[OK] All 16384 slots covered.") {
-            return Err(said);
+        let output = self.job(Action::RunJob { at: Place::Host, argv, stdin: None })?;
+        if !output.contains("[OK] All 16384 slots covered.") {
+            return Err(output);
         }
         let settled = self.settle(&mut DirectiveArgs::of("", "")?)?;
-        let history = self.timeline_mut()?;
-        self.last_shown = history.log().last().map(|entry| entry.id);
+        let timeline = self.timeline_mut()?;
+        self.last_shown = timeline.log().last().map(|entry| entry.id);
         Ok(settled)
     }
 
@@ -180,6 +180,7 @@ impl Runner {
         Ok("ok\n".into())
     }
 
+    /// Starts a new timeline from `world`, and forgets the terminals and the load of the previous one.
     fn begin(&mut self, world: World) {
         self.timeline = Some(Timeline::new(world));
         self.terminal = None;
@@ -222,12 +223,12 @@ impl Runner {
         let seed = if words.eat("seed") { words.number()? } else { 1 };
         words.expect_end()?;
         let LoadedProject { spec, diagnostics, .. } = compose::read(&self.files);
-        let mut said = String::new();
+        let mut output = String::new();
         for diagnostic in &diagnostics {
-            said += &diagnostic_line(diagnostic);
+            output += &diagnostic_line(diagnostic);
         }
-        let Some(spec) = spec else { return Err(format!("nothing to run\n{said}")) };
+        let Some(spec) = spec else { return Err(format!("nothing to run\n{output}")) };
         self.begin(World::new(&spec, Seed(seed)));
-        Ok(if said.is_empty() { "ok\n".into() } else { said })
+        Ok(if output.is_empty() { "ok\n".into() } else { output })
     }
 }

@@ -35,11 +35,11 @@ impl DirectiveArgs {
     }
     /// Takes the next word if it is this one.
     pub(super) fn eat(&mut self, word: &str) -> bool {
-        let there = self.remaining.front().is_some_and(|next| next == word);
-        if there {
+        let is_next = self.remaining.front().is_some_and(|next| next == word);
+        if is_next {
             self.remaining.pop_front();
         }
-        there
+        is_next
     }
     /// All words that are left.
     pub(super) fn rest(&mut self) -> Vec<String> {
@@ -67,8 +67,8 @@ impl DirectiveArgs {
 
 /// Parses a duration such as `2s`, `1.5s`, `100ms` or `30us` into microseconds.
 pub(super) fn parse_duration_us(text: &str) -> Result<u64, ScriptError> {
-    let bad = || format!("{text:?} is not a span of time such as 2s, 1.5s, 100ms or 30us");
-    duration::parse_micros(text, None).filter(|us| *us < MAX_DURATION_US).ok_or_else(bad)
+    let error = || format!("{text:?} is not a span of time such as 2s, 1.5s, 100ms or 30us");
+    duration::parse_micros(text, None).filter(|us| *us < MAX_DURATION_US).ok_or_else(error)
 }
 
 /// The container with this name, service, port, or address.

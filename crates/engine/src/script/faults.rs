@@ -1,4 +1,6 @@
 //! Directives that inject process, clock and network faults. Each parses its arguments into actions.
+//!
+//! An empty error string makes the directive show its usage.
 
 use crate::node::io::Port;
 use crate::script::ScriptError;
@@ -63,13 +65,13 @@ pub(super) fn new_address(world: &World, words: &mut DirectiveArgs) -> Actions {
 
 /// Parses `lose-power 7001`. All servers on the same host as a named one lose power too.
 pub(super) fn lose_power(world: &World, words: &mut DirectiveArgs) -> Actions {
-    let mut all = nodes(world, words)?;
-    for ix in all.clone().into_iter().filter_map(|ix| world.declared_host(ix)).flatten() {
-        if !all.contains(ix) {
-            all.push(*ix);
+    let mut affected = nodes(world, words)?;
+    for ix in affected.clone().into_iter().filter_map(|ix| world.declared_host(ix)).flatten() {
+        if !affected.contains(ix) {
+            affected.push(*ix);
         }
     }
-    Ok(vec![Action::LosePower(all)])
+    Ok(vec![Action::LosePower(affected)])
 }
 
 /// Parses `clock 7001` followed by `ahead 30s`, `back 30s`, `fast 10`, `slow 10` or `right`.
@@ -132,14 +134,14 @@ pub(super) fn slow_replication(world: &World, words: &mut DirectiveArgs) -> Acti
 }
 
 /// A rule between each named replica and its master.
-fn replication_rules(world: &World, words: &mut DirectiveArgs, verdict: RuleEffect) -> Actions {
+fn replication_rules(world: &World, words: &mut DirectiveArgs, effect: RuleEffect) -> Actions {
     let rule = |replica| {
         let master =
             world.node(replica).and_then(|node| world.container_of(node.cluster().my_master()?));
         let master =
             master.ok_or_else(|| format!("{} is not a running replica", world.name(replica)))?;
         let (from, to) = (PlaceSet::of([master.min(replica)]), PlaceSet::of([master.max(replica)]));
-        Ok(Action::Rule(Rule { from, to, port: None, verdict, both_ways: true }))
+        Ok(Action::Rule(Rule { from, to, port: None, verdict: effect, both_ways: true }))
     };
     nodes(world, words)?.into_iter().map(rule).collect()
 }
@@ -157,19 +159,19 @@ pub(super) fn reset(world: &World, words: &mut DirectiveArgs) -> Actions {
     rule(world, words, RuleEffect::Reset, true)
 }
 pub(super) fn slow(world: &World, words: &mut DirectiveArgs) -> Actions {
-    let more = words.duration_us()?;
-    rule(world, words, RuleEffect::Slow(more), true)
+    let delay_us = words.duration_us()?;
+    rule(world, words, RuleEffect::Slow(delay_us), true)
 }
 pub(super) fn lossy(world: &World, words: &mut DirectiveArgs) -> Actions {
-    let chance = words.number()?;
-    let chance = u16::try_from(chance).ok().filter(|chance| *chance <= 1000);
-    let chance = chance.ok_or("more than a thousand of a thousand")?;
-    rule(world, words, RuleEffect::Lossy(chance), true)
+    let per_mille = words.number()?;
+    let per_mille = u16::try_from(per_mille).ok().filter(|per_mille| *per_mille <= 1000);
+    let per_mille = per_mille.ok_or("more than a thousand of a thousand")?;
+    rule(world, words, RuleEffect::Lossy(per_mille), true)
 }
 
-fn rule(world: &World, words: &mut DirectiveArgs, verdict: RuleEffect, both_ways: bool) -> Actions {
+fn rule(world: &World, words: &mut DirectiveArgs, effect: RuleEffect, both_ways: bool) -> Actions {
     let (from, to, port) = parse_sides(world, words.rest())?;
-    Ok(vec![Action::Rule(Rule { from, to, port, verdict, both_ways })])
+    Ok(vec![Action::Rule(Rule { from, to, port, verdict: effect, both_ways })])
 }
 
 pub(super) fn heal(_: &World, words: &mut DirectiveArgs) -> Actions {
@@ -204,8 +206,8 @@ fn parse_sides(
     if port.is_some() {
         words.pop();
     }
-    let mut halves = words.split(|word| word == "|");
-    let (Some(left), Some(right), None) = (halves.next(), halves.next(), halves.next()) else {
+    let mut sides = words.split(|word| word == "|");
+    let (Some(left), Some(right), None) = (sides.next(), sides.next(), sides.next()) else {
         return Err(String::new());
     };
     let places = |names: &[String]| -> Result<Vec<Place>, ScriptError> {

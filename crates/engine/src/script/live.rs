@@ -43,15 +43,15 @@ impl Directive {
 /// If the directive is unknown, has invalid arguments, or is not [live](Directive::is_live).
 pub fn live(world: &World, input: &str) -> Result<ScriptRequest, ScriptError> {
     let (directive, mut words) = named(input)?;
-    let action = match directive.handler {
-        DirectiveHandler::Actions(acts) => acts(world, &mut words).map(ScriptRequest::Apply),
-        DirectiveHandler::PacketWait(catches) => {
-            catches(&mut words).map(ScriptRequest::WaitForPacket)
+    let request = match directive.handler {
+        DirectiveHandler::Actions(handler) => handler(world, &mut words).map(ScriptRequest::Apply),
+        DirectiveHandler::PacketWait(parse_wait) => {
+            parse_wait(&mut words).map(ScriptRequest::WaitForPacket)
         }
-        DirectiveHandler::Query(looks) => looks(world, &mut words).map(ScriptRequest::Output),
+        DirectiveHandler::Query(query) => query(world, &mut words).map(ScriptRequest::Output),
         DirectiveHandler::WithRunner(_) => {
             return Err(format!("time follows the clock here: no {}", directive.name));
         }
     };
-    action.map_err(|trouble| directive.or_usage(trouble))
+    request.map_err(|error| directive.or_usage(error))
 }

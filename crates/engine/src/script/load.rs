@@ -35,8 +35,8 @@ impl Runner {
         let at = self.place(words)?;
         let entry_node = self.entry_node(words)?;
         words.expect_end()?;
-        let done = self.timeline_mut()?.act(Action::StartLoad { at, entry_node, load });
-        self.load = done.map_err(|refusal| refusal.to_string())?.client;
+        let result = self.timeline_mut()?.act(Action::StartLoad { at, entry_node, load });
+        self.load = result.map_err(|refusal| refusal.to_string())?.client;
         Ok("ok\n".into())
     }
 
@@ -44,11 +44,11 @@ impl Runner {
         words.expect_end()?;
         let client = self.load.ok_or("nothing was loaded; try `load 1000`")?;
         let written = self.report(client, |report| matches!(report, Report::Written { .. }), 0)?;
-        let seen = self.timeline_mut()?.log().len();
+        let log_len = self.timeline_mut()?.log().len();
         let line = "check".to_owned();
-        let done = self.timeline_mut()?.act(Action::Type { client, line });
-        done.map_err(|refusal| refusal.to_string())?;
-        let checked = self.report(client, |report| matches!(report, Report::Checked(_)), seen)?;
+        let result = self.timeline_mut()?.act(Action::Type { client, line });
+        result.map_err(|refusal| refusal.to_string())?;
+        let checked = self.report(client, |report| matches!(report, Report::Checked(_)), log_len)?;
         Ok(format!("{written}{checked}"))
     }
 
@@ -59,23 +59,23 @@ impl Runner {
         wanted: fn(&Report) -> bool,
         since: usize,
     ) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let limit = history.now() + WAIT_TIMEOUT;
+        let timeline = self.timeline_mut()?;
+        let limit = timeline.now() + WAIT_TIMEOUT;
         loop {
-            let found = history.log()[since..].iter().rev().find_map(|entry| match &entry.kind {
+            let last_report = timeline.log()[since..].iter().rev().find_map(|entry| match &entry.kind {
                 EntryKind::Load(report) if entry.source == EntrySource::Client(client) => {
                     Some(report)
                 }
                 _ => None,
             });
-            if let Some(report) = found.filter(|report| wanted(report)) {
+            if let Some(report) = last_report.filter(|report| wanted(report)) {
                 return Ok(format!("{}\n", load_report(Lang::En, report)));
             }
-            if since == 0 && found.is_some() {
+            if since == 0 && last_report.is_some() {
                 return Ok(String::new());
             }
-            let next = history.world().next_event_time().filter(|&at| at <= limit);
-            history.seek(next.ok_or("it is not done within ten minutes")?);
+            let next = timeline.world().next_event_time().filter(|&at| at <= limit);
+            timeline.seek(next.ok_or("it is not done within ten minutes")?);
         }
     }
 }

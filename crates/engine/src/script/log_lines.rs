@@ -13,18 +13,18 @@ use slotlab_common::i18n::{self, Arg, Lang};
 ///
 /// A line from a server's own log has its own timestamp and gets no such prefix.
 pub fn line(world: &World, entry: &Entry) -> String {
-    let said = sentence(world, entry);
+    let text = sentence(world, entry);
     // A line of a server's own log has its own time.
     if entry.logged().is_some() {
-        return said;
+        return text;
     }
     let at = entry.at.micros_since(world.spec().start);
-    format!("{:>4}.{:06} {said}", at / 1_000_000, at % 1_000_000)
+    format!("{:>4}.{:06} {text}", at / 1_000_000, at % 1_000_000)
 }
 
 /// The display name of an entry's subject, such as `you`, `7001` or `client 3`.
-pub fn source_name(world: &World, who: EntrySource) -> String {
-    match who {
+pub fn source_name(world: &World, source: EntrySource) -> String {
+    match source {
         EntrySource::User => "you".into(),
         EntrySource::Container(ix) => world.name(ix).to_owned(),
         EntrySource::Client(id) => format!("client {}", id.0),
@@ -33,21 +33,21 @@ pub fn source_name(world: &World, who: EntrySource) -> String {
 
 /// Formats a log entry in English, like [`line()`] but without the elapsed time.
 pub fn sentence(world: &World, entry: &Entry) -> String {
-    let who = source_name(world, entry.source);
+    let source = source_name(world, entry.source);
     match &entry.kind {
-        EntryKind::Server(fact) => {
-            i18n::server_event(Lang::En, &who, fact, &|id| world.name_of(id))
+        EntryKind::Server(server_event) => {
+            i18n::server_event(Lang::En, &source, server_event, &|id| world.name_of(id))
         }
-        EntryKind::Logged(own) => format!("{who} | {}", own.format(entry.at)),
-        EntryKind::Action(action) => format!("{who}: {}", describe(world, action)),
+        EntryKind::Logged(log_line) => format!("{source} | {}", log_line.format(entry.at)),
+        EntryKind::Action(action) => format!("{source}: {}", describe(world, action)),
         EntryKind::KeysAdded { written, total } => keys_added(Lang::En, *written, *total),
-        EntryKind::Container(life) => format!("{who}: {}", describe_container_event(*life)),
-        EntryKind::Output(output) => format!("{who} prints {:?}", output.english_text()),
-        EntryKind::Reply(reply) => format!("{who} gets {reply:?}"),
-        EntryKind::NoReply(why) => format!("{who} gets no reply: {why}"),
-        EntryKind::Load(report) => format!("{who}: {}", load_report(Lang::En, report)),
-        EntryKind::Write(write) => format!("{who}: {}", describe_write(Lang::En, write)),
-        EntryKind::Ended(code) => format!("{who} ends with exit code {code}"),
+        EntryKind::Container(event) => format!("{source}: {}", describe_container_event(*event)),
+        EntryKind::Output(output) => format!("{source} prints {:?}", output.english_text()),
+        EntryKind::Reply(reply) => format!("{source} gets {reply:?}"),
+        EntryKind::NoReply(why) => format!("{source} gets no reply: {why}"),
+        EntryKind::Load(report) => format!("{source}: {}", load_report(Lang::En, report)),
+        EntryKind::Write(write) => format!("{source}: {}", describe_write(Lang::En, write)),
+        EntryKind::Ended(code) => format!("{source} ends with exit code {code}"),
     }
 }
 
@@ -114,8 +114,8 @@ fn describe(world: &World, action: &Action) -> String {
     }
 }
 
-fn describe_container_event(life: ContainerEvent) -> String {
-    match life {
+fn describe_container_event(event: ContainerEvent) -> String {
+    match event {
         ContainerEvent::Created => "created".into(),
         ContainerEvent::Starting => "starting".into(),
         ContainerEvent::Started => "started".into(),
@@ -192,19 +192,19 @@ pub fn load_report(lang: Lang, report: &Report) -> String {
             ];
             i18n::text(lang, "load-written", &args)
         }
-        Report::Checked(found) => {
+        Report::Checked(check) => {
             const SHOWN: usize = 3;
-            let lost = found.lost.iter().take(SHOWN);
+            let lost = check.lost.iter().take(SHOWN);
             let lost: Vec<String> =
                 lost.map(|loss| format!("{} {}", loss.key, loss.value)).collect();
             let args = [
-                ("lists", number(found.lists)),
-                ("kept", number(found.present)),
-                ("lost", found.lost.len().into()),
+                ("lists", number(check.lists)),
+                ("kept", number(check.present)),
+                ("lost", check.lost.len().into()),
                 ("first", lost.join(", ").into()),
-                ("unsure", number(found.unacknowledged_present)),
-                ("strange", number(found.unexpected)),
-                ("unreadable", number(found.unreadable)),
+                ("unsure", number(check.unacknowledged_present)),
+                ("strange", number(check.unexpected)),
+                ("unreadable", number(check.unreadable)),
             ];
             i18n::text(lang, "load-checked", &args)
         }

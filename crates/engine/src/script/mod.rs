@@ -104,9 +104,9 @@ impl Runner {
     /// output starts with `error: `. Empty output is returned as the line `(nothing)`.
     pub fn run(&mut self, input: &str) -> String {
         match self.try_run(input) {
-            Ok(said) if said.trim().is_empty() => "(nothing)\n".into(),
-            Ok(said) => said,
-            Err(trouble) => format!("error: {trouble}\n"),
+            Ok(output) if output.trim().is_empty() => "(nothing)\n".into(),
+            Ok(output) => output,
+            Err(error) => format!("error: {error}\n"),
         }
     }
 
@@ -116,34 +116,34 @@ impl Runner {
         }
         let (directive, mut words) = named(input)?;
         let words = &mut words;
-        let said = match directive.handler {
-            DirectiveHandler::WithRunner(runs) => runs(self, words),
-            DirectiveHandler::Actions(acts) => {
-                let actions = acts(self.timeline_mut()?.world(), words);
+        let output = match directive.handler {
+            DirectiveHandler::WithRunner(run) => run(self, words),
+            DirectiveHandler::Actions(to_actions) => {
+                let actions = to_actions(self.timeline_mut()?.world(), words);
                 actions.and_then(|actions| self.act_each(actions))
             }
-            DirectiveHandler::PacketWait(catches) => {
-                catches(words).and_then(|catch| self.wait_for_packet(&catch))
+            DirectiveHandler::PacketWait(parse_wait) => {
+                parse_wait(words).and_then(|wait| self.wait_for_packet(&wait))
             }
-            DirectiveHandler::Query(looks) => looks(self.timeline_mut()?.world(), words),
+            DirectiveHandler::Query(query) => query(self.timeline_mut()?.world(), words),
         };
-        said.map_err(|trouble| directive.or_usage(trouble))
+        output.map_err(|error| directive.or_usage(error))
     }
 
     /// Applies the actions in order, and returns the log lines that they produce immediately.
     fn act_each(&mut self, actions: Vec<Action>) -> Result<String, ScriptError> {
-        let mut said = directive_notes(&actions);
+        let mut output = directive_notes(&actions);
         for action in actions {
-            said += &self.act(action)?;
+            output += &self.act(action)?;
         }
-        Ok(if said.is_empty() { "ok\n".into() } else { said })
+        Ok(if output.is_empty() { "ok\n".into() } else { output })
     }
 
     /// Applies an action, and returns the log lines that it produces immediately.
     fn act(&mut self, action: Action) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let before = history.log().last().map(|entry| entry.id);
-        history.act(action).map_err(|refusal| refusal_message(history.world(), &refusal))?;
+        let timeline = self.timeline_mut()?;
+        let before = timeline.log().last().map(|entry| entry.id);
+        timeline.act(action).map_err(|refusal| refusal_message(timeline.world(), &refusal))?;
         self.last_shown = before;
         self.show_new(&[])
     }
@@ -155,8 +155,8 @@ impl Runner {
 
 impl Directive {
     /// Returns the error message, or the directive's usage if the message is empty.
-    fn or_usage(&self, trouble: ScriptError) -> ScriptError {
-        if trouble.is_empty() { format!("usage: {} {}", self.name, self.args) } else { trouble }
+    fn or_usage(&self, error: ScriptError) -> ScriptError {
+        if error.is_empty() { format!("usage: {} {}", self.name, self.args) } else { error }
     }
 }
 

@@ -13,13 +13,13 @@ impl Runner {
     pub(super) fn run_for(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let span = words.duration_us()?;
         let quiet = words.eat("quiet");
-        let only = words.rest();
-        let history = self.timeline_mut()?;
-        self.last_shown = history.log().last().map(|entry| entry.id);
+        let filter_words = words.rest();
+        let timeline = self.timeline_mut()?;
+        self.last_shown = timeline.log().last().map(|entry| entry.id);
         let to = self.timeline_mut()?.now().plus_micros(span);
         self.timeline_mut()?.seek(to);
-        let said = self.show_new(&only)?;
-        Ok(if quiet { "ok\n".into() } else { said })
+        let text = self.show_new(&filter_words)?;
+        Ok(if quiet { "ok\n".into() } else { text })
     }
 
     pub(super) fn until(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
@@ -31,38 +31,38 @@ impl Runner {
             timeout = parse_duration_us(span)?;
             wanted.truncate(wanted.len() - 2);
         }
-        let history = self.timeline_mut()?;
-        let limit = history.now().plus_micros(timeout);
+        let timeline = self.timeline_mut()?;
+        let limit = timeline.now().plus_micros(timeout);
         loop {
-            let seen = history.log().len();
-            let next = history.world().next_event_time().filter(|&at| at <= limit);
+            let log_len = timeline.log().len();
+            let next = timeline.world().next_event_time().filter(|&at| at <= limit);
             let Some(next) = next else {
-                history.seek(limit);
+                timeline.seek(limit);
                 return Err("it did not become true".into());
             };
-            history.seek(next);
-            let world = history.world();
-            let told = history.log()[seen..].iter().filter(|entry| entry.logged().is_none());
-            let lines = told.map(|entry| line(world, entry));
-            let mut found = lines.filter(|said| wanted.iter().all(|w| said.contains(w.as_str())));
-            if let Some(said) = found.next() {
-                return Ok(format!("{said}\n"));
+            timeline.seek(next);
+            let world = timeline.world();
+            let new_entries = timeline.log()[log_len..].iter().filter(|entry| entry.logged().is_none());
+            let lines = new_entries.map(|entry| line(world, entry));
+            let mut found = lines.filter(|text| wanted.iter().all(|w| text.contains(w.as_str())));
+            if let Some(text) = found.next() {
+                return Ok(format!("{text}\n"));
             }
         }
     }
 
     pub(super) fn settle(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         words.expect_end()?;
-        let history = self.timeline_mut()?;
-        let start = history.now();
+        let timeline = self.timeline_mut()?;
+        let start = timeline.now();
         let limit = start.plus_micros(TIMEOUT_US);
-        while history.now() < limit {
-            if history.world().is_settled() {
-                let took = history.now().since(start);
+        while timeline.now() < limit {
+            if timeline.world().is_settled() {
+                let took = timeline.now().since(start);
                 return Ok(format!("all is well after {took}\n"));
             }
-            let next = history.now() + Millis(50);
-            history.seek(next);
+            let next = timeline.now() + Millis(50);
+            timeline.seek(next);
         }
         Err("the nodes do not agree within two minutes".into())
     }
@@ -70,9 +70,9 @@ impl Runner {
     pub(super) fn seek(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let since = words.duration_us()?;
         words.expect_end()?;
-        let history = self.timeline_mut()?;
-        history.seek(history.origin().plus_micros(since));
-        self.last_shown = history.log().last().map(|entry| entry.id);
+        let timeline = self.timeline_mut()?;
+        timeline.seek(timeline.origin().plus_micros(since));
+        self.last_shown = timeline.log().last().map(|entry| entry.id);
         Ok("ok\n".into())
     }
 
@@ -93,33 +93,33 @@ impl Runner {
         forwards: bool,
     ) -> Result<String, ScriptError> {
         let wanted = words.rest();
-        let history = self.timeline_mut()?;
-        let world = history.world().clone();
-        let matters = |entry: &crate::sim::Entry| {
-            let said = line(&world, entry);
-            entry.logged().is_none() && wanted.iter().all(|word| said.contains(word.as_str()))
+        let timeline = self.timeline_mut()?;
+        let world = timeline.world().clone();
+        let is_match = |entry: &crate::sim::Entry| {
+            let text = line(&world, entry);
+            entry.logged().is_none() && wanted.iter().all(|word| text.contains(word.as_str()))
         };
         let moved =
-            if forwards { history.next_event(matters) } else { history.previous_event(matters) };
-        let now = history.now();
-        let here = history.log().iter().filter(|entry| entry.at == now && matters(entry));
-        let said: String = here.map(|entry| line(&world, entry) + "\n").collect();
-        if moved { Ok(said) } else { Err("there is none".into()) }
+            if forwards { timeline.next_event(is_match) } else { timeline.previous_event(is_match) };
+        let now = timeline.now();
+        let entries = timeline.log().iter().filter(|entry| entry.at == now && is_match(entry));
+        let text: String = entries.map(|entry| line(&world, entry) + "\n").collect();
+        if moved { Ok(text) } else { Err("there is none".into()) }
     }
 
     pub(super) fn branches(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         words.expect_end()?;
-        let history = self.timeline_mut()?;
-        let (origin, current) = (history.origin(), history.current_branch());
+        let timeline = self.timeline_mut()?;
+        let (origin, current) = (timeline.origin(), timeline.current_branch());
         let mut out = String::new();
-        for branch in history.branch_views() {
+        for branch in timeline.branch_views() {
             let mark = if branch.id == current { "*" } else { " " };
-            let parted = branch.forked_from.map_or(String::new(), |(from, at)| {
+            let fork_text = branch.forked_from.map_or(String::new(), |(from, at)| {
                 format!(", parted from {} at {}", from.0, at.since(origin))
             });
             let (id, actions) = (branch.id.0, branch.actions);
             let until = branch.horizon.since(origin);
-            out += &format!("{mark} lane {id}: {actions} actions, seen until {until}{parted}\n");
+            out += &format!("{mark} lane {id}: {actions} actions, seen until {until}{fork_text}\n");
         }
         Ok(out)
     }
@@ -127,8 +127,8 @@ impl Runner {
     pub(super) fn switch(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let branch = words.number()?;
         words.expect_end()?;
-        let history = self.timeline_mut()?;
-        if history.switch(BranchId(branch as usize)) {
+        let timeline = self.timeline_mut()?;
+        if timeline.switch(BranchId(branch as usize)) {
             Ok("ok\n".into())
         } else {
             Err(format!("there is no lane {branch}"))

@@ -21,13 +21,13 @@ impl PacketWait {
     /// If a matching packet is in flight, returns the action to apply and a description of the
     /// packet.
     pub fn action_if_in_flight(&self, world: &World) -> Option<(Action, String)> {
-        world.packets().into_iter().find_map(|(note, _)| {
-            let said = show::packet(world, &note);
+        world.packets().into_iter().find_map(|(info, _)| {
+            let description = show::packet(world, &info);
             let action = match self.delay {
-                None => Action::DropPacket(note.id),
-                Some(span) => Action::DelayPacket(note.id, span),
+                None => Action::DropPacket(info.id),
+                Some(span) => Action::DelayPacket(info.id, span),
             };
-            self.words.iter().all(|word| said.contains(word.as_str())).then_some((action, said))
+            self.words.iter().all(|word| description.contains(word.as_str())).then_some((action, description))
         })
     }
 }
@@ -43,17 +43,17 @@ pub(super) fn delay_packet(words: &mut DirectiveArgs) -> Result<PacketWait, Scri
 
 impl Runner {
     /// Advances time until a matching packet is in flight, then drops or delays it.
-    pub(super) fn wait_for_packet(&mut self, catch: &PacketWait) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let limit = history.now() + WAIT_TIMEOUT;
+    pub(super) fn wait_for_packet(&mut self, wait: &PacketWait) -> Result<String, ScriptError> {
+        let timeline = self.timeline_mut()?;
+        let limit = timeline.now() + WAIT_TIMEOUT;
         loop {
-            if let Some((action, said)) = catch.action_if_in_flight(history.world()) {
+            if let Some((action, description)) = wait.action_if_in_flight(timeline.world()) {
                 self.act(action)?;
-                return Ok(said);
+                return Ok(description);
             }
-            let next = history.world().next_event_time().filter(|&at| at <= limit);
+            let next = timeline.world().next_event_time().filter(|&at| at <= limit);
             let next = next.ok_or("no such packet within a minute")?;
-            history.seek(next);
+            timeline.seek(next);
         }
     }
 }

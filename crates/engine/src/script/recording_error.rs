@@ -19,8 +19,8 @@ pub fn recording_error(lang: Lang, error: &RecordingError) -> (String, String) {
             ("error-not-a-recording", vec![("why", why.as_str().into())])
         }
         RecordingError::NoServers => ("error-no-servers", vec![]),
-        RecordingError::TooManyContainers { count: there, max } => {
-            ("error-too-many-containers", vec![("count", count(*there)), ("most", count(*max))])
+        RecordingError::TooManyContainers { count: actual, max } => {
+            ("error-too-many-containers", vec![("count", count(*actual)), ("most", count(*max))])
         }
         RecordingError::TooManyActions { max } => {
             ("error-too-many-actions", vec![("most", count(*max))])

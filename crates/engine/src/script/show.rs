@@ -15,41 +15,41 @@ impl Runner {
     /// lines that contain one of them.
     pub(super) fn show_new(&mut self, words: &[String]) -> Result<String, ScriptError> {
         let shown = self.last_shown;
-        let history = self.timeline_mut()?;
+        let timeline = self.timeline_mut()?;
         let mut out = String::new();
-        for entry in history.log().iter().filter(|entry| shown < Some(entry.id)) {
+        for entry in timeline.log().iter().filter(|entry| shown < Some(entry.id)) {
             if !is_printed(entry) {
                 continue;
             }
-            let said = line(history.world(), entry);
-            if words.is_empty() || words.iter().any(|word| said.contains(word.as_str())) {
-                out += &said;
+            let text = line(timeline.world(), entry);
+            if words.is_empty() || words.iter().any(|word| text.contains(word.as_str())) {
+                out += &text;
                 out.push('\n');
             }
         }
-        let last = history.log().last().map(|entry| entry.id);
+        let last = timeline.log().last().map(|entry| entry.id);
         self.last_shown = last;
         Ok(out)
     }
 
     pub(super) fn why(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let wanted = words.rest();
-        let history = self.timeline_mut()?;
-        let world = history.world();
-        let has = |entry: &&Entry| {
-            let said = line(world, entry);
-            entry.logged().is_none() && wanted.iter().all(|word| said.contains(word.as_str()))
+        let timeline = self.timeline_mut()?;
+        let world = timeline.world();
+        let is_match = |entry: &&Entry| {
+            let text = line(world, entry);
+            entry.logged().is_none() && wanted.iter().all(|word| text.contains(word.as_str()))
         };
-        let found = history.log().iter().rfind(has).ok_or("the log has no such line")?;
+        let found = timeline.log().iter().rfind(is_match).ok_or("the log has no such line")?;
         let mut out = String::new();
         let mut next = Some(found);
-        let who_is = |id| world.container_of(id).map(EntrySource::Container);
+        let source_of = |id| world.container_of(id).map(EntrySource::Container);
         while let Some(entry) = next {
             out += &format!("{}\n", line(world, entry));
             if let Some(crate::sim::Cause::Packet { kind, from, .. }) = entry.cause {
                 out += &format!("            because of {kind:?} from {}\n", place(world, from));
             }
-            next = find_cause(history.log(), entry, &who_is);
+            next = find_cause(timeline.log(), entry, &source_of);
         }
         Ok(out)
     }
@@ -57,26 +57,26 @@ impl Runner {
     pub(super) fn log(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         const MAX: usize = 20;
         let wanted = words.rest();
-        let history = self.timeline_mut()?;
-        let lines = history
+        let timeline = self.timeline_mut()?;
+        let lines = timeline
             .log()
             .iter()
             .filter(|entry| is_printed(entry))
-            .map(|entry| line(history.world(), entry));
+            .map(|entry| line(timeline.world(), entry));
         let lines: Vec<String> =
-            lines.filter(|said| wanted.iter().all(|word| said.contains(word.as_str()))).collect();
+            lines.filter(|text| wanted.iter().all(|word| text.contains(word.as_str()))).collect();
         let skipped = lines.len().saturating_sub(MAX);
-        Ok(lines[skipped..].iter().map(|said| format!("{said}\n")).collect())
+        Ok(lines[skipped..].iter().map(|text| format!("{text}\n")).collect())
     }
 
     pub(super) fn output(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let world = history.world();
+        let timeline = self.timeline_mut()?;
+        let world = timeline.world();
         let ix = words.container(world)?;
         words.expect_end()?;
         let job = world.job_of(ix).ok_or_else(|| format!("{} ran no redis-cli", world.name(ix)))?;
         let mut text = String::new();
-        for entry in history.log().iter().filter(|entry| entry.source == EntrySource::Client(job)) {
+        for entry in timeline.log().iter().filter(|entry| entry.source == EntrySource::Client(job)) {
             match &entry.kind {
                 EntryKind::Output(output) => text += &String::from_utf8_lossy(&output.bytes),
                 EntryKind::Ended(code) => text += &format!("(exit code {code})\n"),
@@ -88,11 +88,11 @@ impl Runner {
 
     /// The lines of a server's own log that have one of the words.
     pub(super) fn logs(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let ix = words.container(history.world())?;
+        let timeline = self.timeline_mut()?;
+        let ix = words.container(timeline.world())?;
         let wanted = words.rest();
         let mut out = String::new();
-        for entry in history.log().iter().filter(|entry| entry.source == EntrySource::Container(ix))
+        for entry in timeline.log().iter().filter(|entry| entry.source == EntrySource::Container(ix))
         {
             let Some(line) = entry.logged().map(|line| line.format(entry.at)) else { continue };
             if wanted.is_empty() || wanted.iter().any(|word| line.contains(word.as_str())) {
@@ -104,8 +104,8 @@ impl Runner {
 
     pub(super) fn hash(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         words.expect_end()?;
-        let history = self.timeline_mut()?;
-        Ok(format!("{:016x}\n", fingerprint(history.world(), history.log())))
+        let timeline = self.timeline_mut()?;
+        Ok(format!("{:016x}\n", fingerprint(timeline.world(), timeline.log())))
     }
 }
 
@@ -143,8 +143,8 @@ pub(super) fn info(world: &World, words: &mut DirectiveArgs) -> Result<String, S
         return Err(format!("{} does not answer", world.name(ix)));
     };
     let text = String::from_utf8_lossy(&text).into_owned();
-    let kept = text.lines().filter(|line| !line.contains("messages"));
-    Ok(kept.map(|line| format!("{line}\n")).collect())
+    let kept_lines = text.lines().filter(|line| !line.contains("messages"));
+    Ok(kept_lines.map(|line| format!("{line}\n")).collect())
 }
 
 pub(super) fn truth(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
@@ -154,9 +154,10 @@ pub(super) fn truth(world: &World, words: &mut DirectiveArgs) -> Result<String, 
 
 pub(super) fn packets(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
     words.expect_end()?;
-    Ok(world.packets().iter().map(|(note, _)| packet(world, note)).collect())
+    Ok(world.packets().iter().map(|(info, _)| packet(world, info)).collect())
 }
 
+/// A container's actual state and, if it runs a node, that node's role, epoch and offset.
 fn truth_line(world: &World, ix: slotlab_common::model::ContainerIx) -> String {
     let state = match world.state(ix) {
         ContainerState::Absent => "absent".into(),
@@ -175,17 +176,17 @@ fn truth_line(world: &World, ix: slotlab_common::model::ContainerIx) -> String {
         None if cluster.is_replica() => "replica".into(),
         None => "master".into(),
     };
-    let sees = if cluster.state_ok() { "ok" } else { "fail" };
+    let cluster_state = if cluster.state_ok() { "ok" } else { "fail" };
     let epoch = cluster.current_epoch();
     let (known, offset) = (cluster.known_count(), node.replication().offset());
     let name = world.name(ix);
-    format!("{name} {state}, {role}, epoch {epoch}, offset {offset}, knows {known}, sees {sees}\n")
+    format!("{name} {state}, {role}, epoch {epoch}, offset {offset}, knows {known}, sees {cluster_state}\n")
 }
 
 /// Formats a packet as one line.
-pub(super) fn packet(world: &World, note: &PacketInfo) -> String {
-    let (from, to) = (place(world, note.from), place(world, note.to));
-    format!("{:?} {from} -> {to}\n", note.kind)
+pub(super) fn packet(world: &World, info: &PacketInfo) -> String {
+    let (from, to) = (place(world, info.from), place(world, info.to));
+    format!("{:?} {from} -> {to}\n", info.kind)
 }
 
 fn place(world: &World, place: Place) -> String {

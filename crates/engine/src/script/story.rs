@@ -16,10 +16,10 @@ impl Runner {
         let lang = if words.eat("in") { Lang::of_tag(&words.require()?) } else { Lang::En };
         let chapters = words.eat("chapters");
         words.expect_end()?;
-        let history = self.timeline_mut()?;
+        let timeline = self.timeline_mut()?;
         let mut stories = Stories::default();
-        stories.read(history.world(), history.log(), history.availability());
-        Ok(summaries(history.world(), &stories, lang, chapters))
+        stories.read(timeline.world(), timeline.log(), timeline.availability());
+        Ok(summaries(timeline.world(), &stories, lang, chapters))
     }
 }
 
@@ -28,47 +28,48 @@ impl Runner {
 pub fn summaries(world: &World, stories: &Stories, lang: Lang, chapters: bool) -> String {
     let name = |ix: ContainerIx| world.name(ix).to_owned();
     let narrator = Narrator { lang, zero: world.spec().start, now: world.now(), name: &name };
-    let mut said = String::new();
+    let mut out = String::new();
     for story in stories.all() {
         if chapters {
-            said += &lines(&narrator, story);
+            out += &lines(&narrator, story);
         }
-        said.extend(narrator.summary_for(Audience::Script, story).into_iter().map(|it| it.text));
-        said.push('\n');
+        out.extend(narrator.summary_for(Audience::Script, story).into_iter().map(|it| it.text));
+        out.push('\n');
     }
     let diagnosis = Diagnosis::of(world);
     // While a failover is proceeding normally, its summary is enough and no diagnosis is added.
-    let is_told = diagnosis.self_recovery == SelfRecovery::Yes && stories.all().any(is_in_progress);
-    if present::has_failure(stories, &diagnosis, world.now()) && !is_told {
+    let is_failing_over = diagnosis.self_recovery == SelfRecovery::Yes && stories.all().any(is_in_progress);
+    if present::has_failure(stories, &diagnosis, world.now()) && !is_failing_over {
         let causes = DiagnosisFormatter { lang, name: &name }.lines(&diagnosis);
         let status = present::ongoing_outage_text(&narrator, stories, world);
-        said.extend(status.into_iter().chain(causes).map(|line| line + "\n"));
+        out.extend(status.into_iter().chain(causes).map(|line| line + "\n"));
     }
-    said
+    out
 }
 
 fn is_in_progress(story: &Story) -> bool {
     story.outcome == StoryOutcome::Open && story.outage.is_some_and(|it| it.to.is_none())
 }
 
+/// One line per chapter of `story`, each prefixed with the seconds since the start.
 fn lines(narrator: &Narrator<'_>, story: &Story) -> String {
     let line = |at: Time, text: String| {
         let micros = at.micros_since(narrator.zero);
         format!("{:>4}.{:06} {text}\n", micros / 1_000_000, micros % 1_000_000)
     };
-    let told = |chapter| narrator.chapter_for(Audience::Script, story, chapter).summary;
-    story.chapters.iter().map(|chapter| line(chapter.at, told(chapter))).collect()
+    let summary_of = |chapter| narrator.chapter_for(Audience::Script, story, chapter).summary;
+    story.chapters.iter().map(|chapter| line(chapter.at, summary_of(chapter))).collect()
 }
 
 pub(super) fn service(world: &World, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
     words.expect_end()?;
     let service = world.availability();
-    let mut said: String = service.spans.iter().map(|span| span_line(world, span)).collect();
+    let mut out: String = service.spans.iter().map(|span| span_line(world, span)).collect();
     if !service.cut_off.is_empty() {
         let names: Vec<&str> = service.cut_off.iter().map(|ix| world.name(*ix)).collect();
-        said += &format!("cut off: {}\n", names.join(" "));
+        out += &format!("cut off: {}\n", names.join(" "));
     }
-    Ok(said)
+    Ok(out)
 }
 
 fn span_line(world: &World, span: &SlotSpan) -> String {

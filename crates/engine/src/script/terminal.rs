@@ -32,6 +32,7 @@ impl Runner {
         words.rest().iter().map(|word| with_ids(world, word)).collect()
     }
 
+    /// Parses an optional `at <node>`. The default is the host.
     pub(super) fn place(&mut self, words: &mut DirectiveArgs) -> Result<Place, ScriptError> {
         if !words.eat("at") {
             return Ok(Place::Host);
@@ -42,23 +43,23 @@ impl Runner {
 
     /// Runs a job until it exits. Returns its output, followed by its exit code if that is not 0.
     pub(super) fn job(&mut self, action: Action) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let seen = history.log().len();
-        let done = history.act(action).map_err(|refusal| refusal.to_string())?;
-        let client = done.client.ok_or("it is not a job")?;
-        let limit = history.now() + WAIT_TIMEOUT;
+        let timeline = self.timeline_mut()?;
+        let log_len = timeline.log().len();
+        let result = timeline.act(action).map_err(|refusal| refusal.to_string())?;
+        let client = result.client.ok_or("it is not a job")?;
+        let limit = timeline.now() + WAIT_TIMEOUT;
         loop {
-            let ended = history.log()[seen..].iter().rev().find_map(|entry| match entry.kind {
+            let ended = timeline.log()[log_len..].iter().rev().find_map(|entry| match entry.kind {
                 EntryKind::Ended(code) if entry.source == EntrySource::Client(client) => Some(code),
                 _ => None,
             });
             let Some(code) = ended else {
-                let next = history.world().next_event_time().filter(|&at| at <= limit);
+                let next = timeline.world().next_event_time().filter(|&at| at <= limit);
                 let next = next.ok_or("it does not end within ten minutes")?;
-                history.seek(next);
+                timeline.seek(next);
                 continue;
             };
-            let printed = self.output_since(client, seen)?;
+            let printed = self.output_since(client, log_len)?;
             return Ok(if code == 0 { printed } else { format!("{printed}(exit code {code})\n") });
         }
     }
@@ -85,16 +86,16 @@ impl Runner {
         let name = if words.eat("as") { Some(words.require()?) } else { None };
         let at = self.place(words)?;
         let argv = self.rest_with_ids(words)?;
-        let history = self.timeline_mut()?;
-        let seen = history.log().len();
-        let done = history.act(Action::OpenClient { at, argv }).map_err(|why| why.to_string())?;
-        let client = done.client.ok_or("it is not a terminal")?;
-        let said = self.wait_for_prompt(client, seen, PROMPT_TIMEOUT)?;
+        let timeline = self.timeline_mut()?;
+        let log_len = timeline.log().len();
+        let result = timeline.act(Action::OpenClient { at, argv }).map_err(|why| why.to_string())?;
+        let client = result.client.ok_or("it is not a terminal")?;
+        let printed = self.wait_for_prompt(client, log_len, PROMPT_TIMEOUT)?;
         if let Some(name) = name {
             self.mark_output_shown(name, client)?;
         }
         self.terminal = Some(client);
-        Ok(said)
+        Ok(printed)
     }
 
     pub(super) fn type_line(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
@@ -103,23 +104,23 @@ impl Runner {
     }
 
     fn type_into(&mut self, client: ClientId, line: &str) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let seen = history.log().len();
-        let line = with_ids(history.world(), line)?;
-        history.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
-        self.wait_for_prompt(client, seen, PROMPT_TIMEOUT)
+        let timeline = self.timeline_mut()?;
+        let log_len = timeline.log().len();
+        let line = with_ids(timeline.world(), line)?;
+        timeline.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
+        self.wait_for_prompt(client, log_len, PROMPT_TIMEOUT)
     }
 
     pub(super) fn type_as(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
         let name = words.require()?;
-        let (client, seen) = self.named_terminal(&name)?;
-        let history = self.timeline_mut()?;
+        let (client, log_len) = self.named_terminal(&name)?;
+        let timeline = self.timeline_mut()?;
         let typed = words.line.trim_start()[name.len()..].trim_start();
-        let line = with_ids(history.world(), typed)?;
-        history.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
-        let said = self.wait_for_prompt(client, seen, SHORT_PROMPT_TIMEOUT)?;
+        let line = with_ids(timeline.world(), typed)?;
+        timeline.act(Action::Type { client, line }).map_err(|why| why.to_string())?;
+        let printed = self.wait_for_prompt(client, log_len, SHORT_PROMPT_TIMEOUT)?;
         self.mark_output_shown(name, client)?;
-        Ok(said)
+        Ok(printed)
     }
 
     pub(super) fn hear(&mut self, words: &mut DirectiveArgs) -> Result<String, ScriptError> {
@@ -128,8 +129,8 @@ impl Runner {
         let several = names.len() > 1;
         let mut out = String::new();
         for name in names {
-            let (client, seen) = self.named_terminal(&name)?;
-            let printed = self.output_since(client, seen)?;
+            let (client, log_len) = self.named_terminal(&name)?;
+            let printed = self.output_since(client, log_len)?;
             self.mark_output_shown(name.clone(), client)?;
             let lines = if printed.is_empty() { "(nothing)\n".into() } else { printed };
             for line in lines.lines() {
@@ -140,26 +141,28 @@ impl Runner {
     }
 
     fn mark_output_shown(&mut self, name: String, client: ClientId) -> Result<(), ScriptError> {
-        let seen = self.timeline_mut()?.log().len();
-        self.terminals.insert(name, (client, seen));
+        let log_len = self.timeline_mut()?.log().len();
+        self.terminals.insert(name, (client, log_len));
         Ok(())
     }
 
+    /// The terminal's client, and the log length at which its output was last shown.
     fn named_terminal(&self, name: &str) -> Result<(ClientId, usize), ScriptError> {
         let known = self.terminals.get(name).copied();
         known.ok_or_else(|| format!("no terminal is called {name:?}; try `terminal as {name}`"))
     }
 
+    /// Advances time until the prompt appears. Returns the output after `log_len` entries, then the prompt.
     fn wait_for_prompt(
         &mut self,
         client: ClientId,
-        seen: usize,
+        log_len: usize,
         timeout: Millis,
     ) -> Result<String, ScriptError> {
-        let history = self.timeline_mut()?;
-        let limit = history.now() + timeout;
+        let timeline = self.timeline_mut()?;
+        let limit = timeline.now() + timeout;
         let prompt = loop {
-            match history.world().clients().find(|view| view.id == client) {
+            match timeline.world().clients().find(|view| view.id == client) {
                 None => break "(closed)".into(),
                 Some(view) => {
                     if let Some(prompt) = view.prompt {
@@ -170,12 +173,12 @@ impl Runner {
                     }
                 }
             }
-            match history.world().next_event_time().filter(|&at| at <= limit) {
-                Some(next) => history.seek(next),
+            match timeline.world().next_event_time().filter(|&at| at <= limit) {
+                Some(next) => timeline.seek(next),
                 None => break "(waiting)".into(),
             }
         };
-        let printed = self.output_since(client, seen)?;
+        let printed = self.output_since(client, log_len)?;
         Ok(format!("{printed}{}\n", prompt.trim_end()))
     }
 }
@@ -209,19 +212,19 @@ fn with_ids(world: &World, word: &str) -> Result<String, ScriptError> {
     })
 }
 
-/// Replaces each placeholder that starts with `mark` and ends with `>` with the result of `by` on its content.
+/// Replaces each placeholder that starts with `prefix` and ends with `>` with the result of `replace` on its content.
 fn replace_placeholders(
     word: &str,
-    mark: &str,
-    by: impl Fn(&str) -> Result<String, ScriptError>,
+    prefix: &str,
+    replace: impl Fn(&str) -> Result<String, ScriptError>,
 ) -> Result<String, ScriptError> {
     let mut out = String::new();
     let mut rest = word;
-    while let Some((before, after)) = rest.split_once(mark) {
-        let (kind, left) = after.split_once('>').ok_or_else(|| format!("{mark} without its >"))?;
+    while let Some((before, after)) = rest.split_once(prefix) {
+        let (content, remainder) = after.split_once('>').ok_or_else(|| format!("{prefix} without its >"))?;
         out += before;
-        out += &by(kind)?;
-        rest = left;
+        out += &replace(content)?;
+        rest = remainder;
     }
     Ok(out + rest)
 }

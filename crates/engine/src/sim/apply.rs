@@ -23,9 +23,9 @@ impl World {
     /// Returns a [`Refusal`] if the action is not possible now, such as killing a server that is
     /// not running. The world and the log are then unchanged.
     pub fn apply(&mut self, action: &Action, log: &mut dyn Log) -> Result<ActionResult, Refusal> {
-        let done = self.apply_with_cause(action, None, log)?;
+        let result = self.apply_with_cause(action, None, log)?;
         self.check_survival(log);
-        Ok(done)
+        Ok(result)
     }
 
     /// Applies an action on behalf of a shell script. Such actions are not recorded, and their log entries have a
@@ -85,9 +85,9 @@ impl World {
                 Err(Refusal::NotRunning(_)) => Ok(()),
                 Err(other) => Err(other),
             },
-            Action::LosePower(all) => {
-                let mut running = all.iter().map(|&ix| self.check_running(ix));
-                running.find(Result::is_ok).unwrap_or(match all.first() {
+            Action::LosePower(containers) => {
+                let mut running = containers.iter().map(|&ix| self.check_running(ix));
+                running.find(Result::is_ok).unwrap_or(match containers.first() {
                     Some(&ix) => Err(Refusal::NotRunning(ix)),
                     None => Err(Refusal::NoSuchContainer(ContainerIx(u16::MAX))),
                 })
@@ -109,8 +109,8 @@ impl World {
             | Action::Dial { .. }
             | Action::Shell { .. } => Ok(()),
             Action::DropPacket(id) | Action::DelayPacket(id, _) | Action::DeliverNow(id) => {
-                let there = self.network.packets.iter().any(|packet| packet.id == *id);
-                if there { Ok(()) } else { Err(Refusal::NoSuchPacket(*id)) }
+                let is_in_flight = self.network.packets.iter().any(|packet| packet.id == *id);
+                if is_in_flight { Ok(()) } else { Err(Refusal::NoSuchPacket(*id)) }
             }
             Action::NewAddress(fault) => self.check_new_address(&fault.nodes),
             Action::OpenClient { at, .. }
@@ -179,13 +179,13 @@ impl World {
         if self.runtime(ix).is_up() || starting { Ok(()) } else { Err(Refusal::NotRunning(ix)) }
     }
 
-    fn check_frozen(&self, ix: ContainerIx, wanted: bool) -> Result<(), Refusal> {
+    fn check_frozen(&self, ix: ContainerIx, expects_frozen: bool) -> Result<(), Refusal> {
         self.check_exists(ix)?;
         let RuntimeState::Serving(process) = &self.runtime(ix).state else {
             return Err(Refusal::NotRunning(ix));
         };
         let frozen = matches!(process.mode, Mode::Frozen { .. });
-        if frozen == wanted { Ok(()) } else { Err(Refusal::NotRunning(ix)) }
+        if frozen == expects_frozen { Ok(()) } else { Err(Refusal::NotRunning(ix)) }
     }
 
     /// Carries out an action, and returns the client that it starts.
@@ -209,14 +209,14 @@ impl World {
             Action::Pause(ix) => self.pause(*ix, entry, log),
             Action::Resume(ix) => self.resume(*ix, entry, log),
             Action::LoseDisk(ix) => self.lose_disk(*ix, entry, log),
-            Action::LosePower(all) => self.lose_power(all, entry, log),
+            Action::LosePower(containers) => self.lose_power(containers, entry, log),
             Action::Clock { node, change } => self.change_clock(*node, *change),
             Action::AddServer { template } => self.add_server(*template, entry, log),
             Action::NewAddress(fault) => self.restart_at_new_address(fault, entry, log),
             Action::Rule(rule) => self.network.rules.push_front(rule.clone()),
             Action::RemoveRule(rule) => {
-                let place = self.network.rules.iter().position(|other| other == rule);
-                place.and_then(|place| self.network.rules.remove(place));
+                let index = self.network.rules.iter().position(|other| other == rule);
+                index.and_then(|index| self.network.rules.remove(index));
             }
             Action::Heal => self.network.rules.clear(),
             Action::Latency(latency) => self.network.latency = *latency,
@@ -318,12 +318,12 @@ impl World {
         };
         let packet = packet.clone();
         self.record_drop(&packet);
-        let again = if packet.payload.is_handshake() {
+        let retry_us = if packet.payload.is_handshake() {
             FIRST_SYN_RETRY_US
         } else {
             FIRST_RETRANSMISSION_US
         };
-        self.delay_packet(id, again);
+        self.delay_packet(id, retry_us);
     }
 
     fn delay_packet(&mut self, id: PacketId, by_us: u64) {
@@ -343,15 +343,15 @@ impl World {
         let now = self.now;
         let found = self.network.packets.iter().find(|packet| packet.id == id);
         let Some(to) = found.map(|packet| packet.to) else { return };
-        let mut hurried = Vec::new();
+        let mut due_packets = Vec::new();
         for (slot, packet) in self.network.packets.iter_mut() {
             if packet.to == to && packet.id <= id {
                 packet.arrives_at = now;
-                hurried.push((packet.id, slot));
+                due_packets.push((packet.id, slot));
             }
         }
-        hurried.arrange(Ord::cmp);
-        for (_, slot) in hurried {
+        due_packets.arrange(Ord::cmp);
+        for (_, slot) in due_packets {
             self.event_queue.add_arrival(now, slot);
         }
     }

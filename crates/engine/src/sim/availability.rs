@@ -8,7 +8,7 @@
 //! remains the owner until another claims the slot or it is forgotten. The slots of a stopped or
 //! unreachable master are therefore unavailable at once, before any server detects the failure.
 //!
-//! Individual keys are not considered: a migrating slot has its owner's answer, although a key that
+//! Individual keys are not considered: a migrating slot has its owner's status, although a key that
 //! has already moved would get `ASK`.
 
 use super::World;
@@ -112,9 +112,9 @@ pub struct SlotAvailability {
 impl SlotAvailability {
     /// Creates a `SlotAvailability` from its fields. `spans` must cover all slots in ascending order.
     pub fn new(spans: Vec<SlotSpan>, cut_off: Vec<ContainerIx>) -> SlotAvailability {
-        let all = SlotAvailability { served: 0, up: 0, spans, cut_off };
-        let served = all.count(|answer| answer == SlotStatus::Served);
-        SlotAvailability { served, up: all.count(SlotStatus::is_up), ..all }
+        let uncounted = SlotAvailability { served: 0, up: 0, spans, cut_off };
+        let served = uncounted.count(|status| status == SlotStatus::Served);
+        SlotAvailability { served, up: uncounted.count(SlotStatus::is_up), ..uncounted }
     }
     /// The number of slots that accept writes at once ([`SlotStatus::Served`]).
     pub fn served(&self) -> u32 {
@@ -124,9 +124,9 @@ impl SlotAvailability {
     pub fn up(&self) -> u32 {
         self.up
     }
-    /// The number of slots whose answer satisfies the predicate.
-    pub fn count(&self, is: impl Fn(SlotStatus) -> bool) -> u32 {
-        self.spans.iter().filter(|span| is(span.status)).map(SlotSpan::count).sum()
+    /// The number of slots whose status satisfies the predicate.
+    pub fn count(&self, predicate: impl Fn(SlotStatus) -> bool) -> u32 {
+        self.spans.iter().filter(|span| predicate(span.status)).map(SlotSpan::count).sum()
     }
     /// Whether `owner` is listed in [`SlotAvailability::cut_off`]. False for `None`.
     pub fn is_cut_off(&self, owner: Option<ContainerIx>) -> bool {
@@ -142,16 +142,16 @@ impl SlotAvailability {
         let owners = self.spans.iter().filter_map(|span| span.owner);
         owners.filter(|ix| unseen[usize::from(ix.0)].take().is_some()).collect()
     }
-    /// Each container's answer for its slots, by container index, or `None` if it owns none. The
+    /// Each container's status for its slots, by container index, or `None` if it owns none. The
     /// list ends at the last container that owns slots.
     pub fn statuses(&self) -> Vec<Option<SlotStatus>> {
-        let mut answers = Vec::new();
+        let mut by_container = Vec::new();
         for span in &self.spans {
-            let Some(place) = span.owner.map(|ix| usize::from(ix.0)) else { continue };
-            answers.resize(answers.len().max(place + 1), None);
-            answers[place].get_or_insert(span.status);
+            let Some(index) = span.owner.map(|ix| usize::from(ix.0)) else { continue };
+            by_container.resize(by_container.len().max(index + 1), None);
+            by_container[index].get_or_insert(span.status);
         }
-        answers
+        by_container
     }
 }
 
@@ -181,13 +181,13 @@ impl AvailabilitySamples {
         AvailabilitySamples { list: self.list[..end].to_vec(), checked_revision: None }
     }
     /// Adds a sample unless nothing changed. Of several changes at the same time, only the last is kept.
-    fn add(&mut self, now: Time, service: SlotAvailability) {
+    fn add(&mut self, now: Time, availability: SlotAvailability) {
         if self.list.last().is_some_and(|(last, _)| now < *last) {
             return;
         }
         self.list.pop_if(|(at, _)| *at == now);
-        if self.list.last().is_none_or(|(_, last)| *last != service) {
-            self.list.push((now, service));
+        if self.list.last().is_none_or(|(_, last)| *last != availability) {
+            self.list.push((now, availability));
         }
     }
 }
@@ -204,7 +204,7 @@ impl World {
     /// [`availability`](crate::sim::availability) module gives the assumptions.
     pub fn availability(&self) -> SlotAvailability {
         let owned = owned_ranges(&self.claims());
-        let mut known = vec![None; self.containers.len()];
+        let mut status_cache = vec![None; self.containers.len()];
         let mut spans: Vec<SlotSpan> = Vec::with_capacity(owned.len());
         for (first, last, owner) in owned {
             let (owner, status) = match owner {
@@ -212,7 +212,7 @@ impl World {
                 Some(None) => (None, SlotStatus::Silent(NoReplyReason::NotRunning)),
                 Some(Some(ix)) => (
                     Some(ix),
-                    *known[usize::from(ix.0)].get_or_insert_with(|| self.slot_status(ix)),
+                    *status_cache[usize::from(ix.0)].get_or_insert_with(|| self.slot_status(ix)),
                 ),
             };
             spans.push(SlotSpan { first, last, owner, status });
@@ -297,8 +297,8 @@ impl World {
     }
 
     /// The servers that have lost a node ID which still owns slots, with that ID.
-    pub(crate) fn former_owners(&self, service: &SlotAvailability) -> Vec<(ContainerIx, NodeId)> {
-        let unserved = || service.spans.iter().filter(|span| span.owner.is_none());
+    pub(crate) fn former_owners(&self, availability: &SlotAvailability) -> Vec<(ContainerIx, NodeId)> {
+        let unserved = || availability.spans.iter().filter(|span| span.owner.is_none());
         let former = self.stopped_claims.iter().filter(|(id, (ix, state))| {
             self.node_id(*ix) != Some(**id) && unserved().any(|it| state.slots.contains(it.first))
         });
@@ -330,18 +330,18 @@ impl World {
 
     /// Like [`World::slot_status`], for a client that runs in `at`.
     pub fn slot_status_from(&self, at: Place, ix: ContainerIx) -> SlotStatus {
-        let there = Place::Container(ix);
-        let beside = self.local_slot_status(ix);
-        let is_mute = |silence| silence != NoReplyReason::Held;
-        match (beside, self.node(ix)) {
-            (SlotStatus::Silent(silence), _) if is_mute(silence) => beside,
-            (_, Some(_)) if at != there && !self.allows_both_ways(at, there, Port::Client) => {
+        let server = Place::Container(ix);
+        let local_status = self.local_slot_status(ix);
+        let is_unresponsive = |reason| reason != NoReplyReason::Held;
+        match (local_status, self.node(ix)) {
+            (SlotStatus::Silent(reason), _) if is_unresponsive(reason) => local_status,
+            (_, Some(_)) if at != server && !self.allows_both_ways(at, server, Port::Client) => {
                 SlotStatus::Silent(NoReplyReason::Partitioned)
             }
             (_, Some(node)) if at == Place::Host && !self.is_reachable(ix, node) => {
                 SlotStatus::Silent(NoReplyReason::Unroutable)
             }
-            _ => beside,
+            _ => local_status,
         }
     }
 
@@ -410,8 +410,8 @@ impl World {
             let ip = self.current_ip(ix, ip);
             return SocketAddrV4::new(ip, if me.port() == 0 { port } else { me.port() });
         }
-        let own = self.spec.containers[usize::from(ix.0)].namespace;
-        let namespace = self.spec.namespaces.get(usize::from(own.0));
+        let namespace_ix = self.spec.containers[usize::from(ix.0)].namespace;
+        let namespace = self.spec.namespaces.get(usize::from(namespace_ix.0));
         let published = namespace.and_then(|ns| {
             let publish = ns.published.iter().find(|publish| publish.container_port == port)?;
             Some(SocketAddrV4::new(Ipv4Addr::LOCALHOST, publish.host_port))
@@ -428,26 +428,26 @@ impl World {
         masters.arrange(Ord::cmp);
         masters.dedup();
         let needed = masters.len() / 2 + 1;
-        let runs = |ix: &ContainerIx| match &self.spec.containers[usize::from(ix.0)].program {
+        let is_running_node = |ix: &ContainerIx| match &self.spec.containers[usize::from(ix.0)].program {
             Program::Server(server) => server.config.cluster_enabled && self.node(*ix).is_some(),
             Program::Cli { .. } | Program::Shell(_) | Program::Other { .. } => false,
         };
-        let servers: Vec<ContainerIx> = self.container_ixs().filter(runs).collect();
+        let servers: Vec<ContainerIx> = self.container_ixs().filter(is_running_node).collect();
         let linked = |a: ContainerIx, b: ContainerIx| {
             a == b || self.allows_both_ways(Place::Container(a), Place::Container(b), Port::Bus)
         };
-        let alone = |ix: &ContainerIx| {
+        let lacks_majority = |ix: &ContainerIx| {
             masters.iter().filter(|&&master| linked(*ix, master)).count() < needed
         };
-        let (lost, most): (Vec<ContainerIx>, Vec<ContainerIx>) =
-            servers.into_iter().partition(alone);
-        if most.is_empty() {
-            let unheard = |ix: &ContainerIx| {
+        let (isolated, connected): (Vec<ContainerIx>, Vec<ContainerIx>) =
+            servers.into_iter().partition(lacks_majority);
+        if connected.is_empty() {
+            let is_cut_from_host = |ix: &ContainerIx| {
                 !self.allows_both_ways(Place::Host, Place::Container(*ix), Port::Client)
             };
-            lost.into_iter().filter(unheard).collect()
+            isolated.into_iter().filter(is_cut_from_host).collect()
         } else {
-            lost
+            isolated
         }
     }
 }
@@ -458,8 +458,8 @@ type OwnedRanges = Vec<(Slot, Slot, Option<Option<ContainerIx>>)>;
 
 fn owned_ranges(claims: &[Claim]) -> OwnedRanges {
     let mut ranges: Vec<(Slot, Slot, usize)> = Vec::new();
-    for (place, claim) in claims.iter().enumerate() {
-        ranges.extend(claim.slots.ranges().into_iter().map(|(first, last)| (first, last, place)));
+    for (index, claim) in claims.iter().enumerate() {
+        ranges.extend(claim.slots.ranges().into_iter().map(|(first, last)| (first, last, index)));
     }
     ranges.arrange(Ord::cmp);
     if ranges.windows(2).any(|pair| pair[1].0 <= pair[0].1) {
@@ -467,9 +467,9 @@ fn owned_ranges(claims: &[Claim]) -> OwnedRanges {
     }
     let mut owned: OwnedRanges = Vec::with_capacity(ranges.len());
     let mut next = 0;
-    for (first, last, place) in ranges {
+    for (first, last, index) in ranges {
         fill(&mut owned, next, first.number());
-        owned.push((first, last, Some(claims[place].container)));
+        owned.push((first, last, Some(claims[index].container)));
         next = last.number() + 1;
     }
     fill(&mut owned, next, Slot::COUNT);
@@ -488,11 +488,11 @@ fn fill(owned: &mut OwnedRanges, next: u16, end: u16) {
 /// Resolves overlapping claims: the highest epoch wins, and of equal ones the first.
 fn resolve_claims(claims: &[Claim]) -> Vec<(Slot, Slot, usize)> {
     let mut order: Vec<usize> = (0..claims.len()).collect();
-    order.arrange_by(|&place| Reverse((claims[place].epoch, Reverse(place))));
+    order.arrange_by(|&index| Reverse((claims[index].epoch, Reverse(index))));
     let (mut taken, mut ranges) = (SlotSet::EMPTY, Vec::new());
-    for place in order {
-        let free = claims[place].slots.without(&taken).ranges();
-        ranges.extend(free.iter().map(|&(first, last)| (first, last, place)));
+    for index in order {
+        let free = claims[index].slots.without(&taken).ranges();
+        ranges.extend(free.iter().map(|&(first, last)| (first, last, index)));
         taken = SlotSet::of_ranges([taken.ranges(), free].concat());
     }
     ranges.arrange(Ord::cmp);

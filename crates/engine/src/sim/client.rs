@@ -157,7 +157,7 @@ impl World {
     }
     /// The state of a direct connection. Any other client counts as [`DialState::Closed`].
     pub fn dial_state(&mut self, client: ClientId) -> DialState {
-        self.direct_mut(client).map_or(DialState::Closed, |plain| plain.state)
+        self.direct_mut(client).map_or(DialState::Closed, |direct| direct.state)
     }
     /// Closes a direct connection and discards its unread replies.
     pub fn close_direct(&mut self, client: ClientId) {
@@ -196,7 +196,7 @@ impl World {
 
     fn direct_mut(&mut self, client: ClientId) -> Option<&mut DirectConnection> {
         match &mut self.clients.all.get_mut(&client)?.kind {
-            ClientKind::Direct(plain) => Some(plain),
+            ClientKind::Direct(direct) => Some(direct),
             ClientKind::Program(_)
             | ClientKind::External(_)
             | ClientKind::Script(_)
@@ -213,7 +213,7 @@ impl World {
     ) -> ClientId {
         let conn = self.connections.allocate_id();
         let place = Place::Container(node);
-        let plain = DirectConnection {
+        let direct = DirectConnection {
             conn,
             node,
             state: DialState::Opening,
@@ -221,7 +221,7 @@ impl World {
             replies: VecDeque::new(),
             is_one_shot,
         };
-        let client = self.clients.add(place, ClientKind::Direct(plain));
+        let client = self.clients.add(place, ClientKind::Direct(direct));
         let end = EndpointOwner::Client(client);
         let to = self.local_address(node);
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
@@ -246,20 +246,20 @@ impl World {
     /// Within the server's network namespace this is [`World::local_address`]. From the host it is the
     /// published port, if there is one. Otherwise it is the container's first IP address.
     pub fn entry_address(&self, at: Place, node: ContainerIx) -> SocketAddrV4 {
-        let inside = self.local_address(node);
-        let home = self.spec.container(node).map(|own| own.namespace);
-        let home = home.filter(|home| *home != self.namespace_ref(at).namespace);
-        let Some(namespace) = home.and_then(|ix| self.spec.namespaces.get(usize::from(ix.0)))
+        let local = self.local_address(node);
+        let namespace_ix = self.spec.container(node).map(|container| container.namespace);
+        let namespace_ix = namespace_ix.filter(|namespace_ix| *namespace_ix != self.namespace_ref(at).namespace);
+        let Some(namespace) = namespace_ix.and_then(|ix| self.spec.namespaces.get(usize::from(ix.0)))
         else {
-            return inside;
+            return local;
         };
-        let published = namespace.published.iter().find(|p| p.container_port == inside.port());
+        let published = namespace.published.iter().find(|p| p.container_port == local.port());
         match (at, published, namespace.addresses.first()) {
             (Place::Host, Some(publish), _) => {
                 SocketAddrV4::new(Ipv4Addr::LOCALHOST, publish.host_port)
             }
-            (_, _, Some((_, ip))) => SocketAddrV4::new(*ip, inside.port()),
-            _ => inside,
+            (_, _, Some((_, ip))) => SocketAddrV4::new(*ip, local.port()),
+            _ => local,
         }
     }
 
@@ -298,10 +298,10 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let Some(plain) = self.direct_mut(client) else { return };
-        let (conn, node) = (plain.conn, plain.node);
-        match plain.state {
-            DialState::Opening => plain.queued.push(argv.clone()),
+        let Some(direct) = self.direct_mut(client) else { return };
+        let (conn, node) = (direct.conn, direct.node);
+        match direct.state {
+            DialState::Opening => direct.queued.push(argv.clone()),
             DialState::Open => self.transmit_request(conn, argv.clone(), because, log),
             DialState::Closed => return,
         }
@@ -363,20 +363,20 @@ impl World {
         event: ClientEvent<'_>,
         trace: &mut Trace<'_>,
     ) {
-        let Some(plain) = self.direct_mut(client) else { return };
+        let Some(direct) = self.direct_mut(client) else { return };
         match event {
             ClientEvent::Connected => {
-                plain.state = DialState::Open;
-                let (conn, because) = (plain.conn, trace.caused_by());
-                for argv in std::mem::take(&mut plain.queued) {
+                direct.state = DialState::Open;
+                let (conn, because) = (direct.conn, trace.caused_by());
+                for argv in std::mem::take(&mut direct.queued) {
                     self.transmit_request(conn, argv, because, trace.log);
                 }
             }
-            ClientEvent::Reply(reply, _) if plain.is_one_shot => {
+            ClientEvent::Reply(reply, _) if direct.is_one_shot => {
                 self.log_entry(EntrySource::Client(client), EntryKind::Reply(reply), trace);
                 self.end_client(client, trace.log);
             }
-            ClientEvent::Reply(reply, protocol) => plain.replies.push_back((reply, protocol)),
+            ClientEvent::Reply(reply, protocol) => direct.replies.push_back((reply, protocol)),
             ClientEvent::Stream => {}
             ClientEvent::Failed(why) => self.end_direct(client, why, trace),
             ClientEvent::Closed => {
@@ -386,9 +386,9 @@ impl World {
     }
 
     fn end_direct(&mut self, client: ClientId, why: &str, trace: &mut Trace<'_>) {
-        let Some(plain) = self.direct_mut(client) else { return };
-        plain.state = DialState::Closed;
-        if plain.is_one_shot {
+        let Some(direct) = self.direct_mut(client) else { return };
+        direct.state = DialState::Closed;
+        if direct.is_one_shot {
             self.log_entry(EntrySource::Client(client), EntryKind::NoReply(why.to_string()), trace);
             self.end_client(client, trace.log);
         }
@@ -400,27 +400,27 @@ impl World {
         self.clients.parents.remove(&client);
         self.record_program_end(client);
         self.record_application_end(client, log);
-        let client_was = self.clients.all.remove(&client);
+        let removed = self.clients.all.remove(&client);
         if let Some(
             ClientKind::Direct(DirectConnection { conn, .. })
             | ClientKind::External(ExternalClient { conn, .. }),
-        ) = client_was.as_ref().map(|client| &client.kind)
+        ) = removed.as_ref().map(|client| &client.kind)
         {
             self.record_disconnect(*conn, &Response::NoReply);
         }
-        if let Some(ActiveClient { kind: ClientKind::External(outside), .. }) = client_was {
-            return self.close(outside.conn, None, log);
+        if let Some(ActiveClient { kind: ClientKind::External(external), .. }) = removed {
+            return self.close(external.conn, None, log);
         }
         for conn in self.connections.ends(|end| end == EndpointOwner::Client(client)) {
             self.close(conn, None, log);
         }
     }
 
-    /// Ends all clients that run in `place`, because it has stopped.
+    /// Ends all clients that run in `place`, because it has stopped. Programs exit with 137, as after `SIGKILL`.
     pub(in crate::sim) fn end_clients_in(&mut self, place: Place, log: &mut dyn Log) {
-        let there = self.clients.all.iter().filter(|(_, client)| client.place == place);
-        let gone: Vec<ClientId> = there.map(|(id, _)| *id).collect();
-        for client in gone {
+        let in_place = self.clients.all.iter().filter(|(_, client)| client.place == place);
+        let ids: Vec<ClientId> = in_place.map(|(id, _)| *id).collect();
+        for client in ids {
             if let Some(
                 ClientKind::Program(_) | ClientKind::Script(_) | ClientKind::Application(_),
             ) = self.clients.all.get(&client).map(|c| &c.kind)

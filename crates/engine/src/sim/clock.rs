@@ -32,10 +32,11 @@ impl Clock {
         }
         Time(now.0.saturating_add_signed(self.offset_at(now)))
     }
+    /// How many microseconds the clock is ahead of the true time `now`.
     #[cold]
     fn offset_at(self, now: Time) -> i64 {
-        let run = i128::from(now.micros_since(self.since)) * i128::from(self.drift_ppm) / 1_000_000;
-        self.ahead_us.saturating_add(i64::try_from(run).unwrap_or(i64::MAX))
+        let drift_us = i128::from(now.micros_since(self.since)) * i128::from(self.drift_ppm) / 1_000_000;
+        self.ahead_us.saturating_add(i64::try_from(drift_us).unwrap_or(i64::MAX))
     }
     pub(super) fn with_change(self, now: Time, change: ClockChange) -> Clock {
         let ahead_us = self.offset_at(now);

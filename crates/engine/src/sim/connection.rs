@@ -86,46 +86,46 @@ impl Page {
     fn dense_index(&self, slot: usize) -> (usize, bool) {
         ((self.dense_indices >> (4 * slot) & 15) as usize, self.occupied >> slot & 1 == 1)
     }
-    fn set_occupied(&mut self, there: u16) {
-        let before = |slot: usize| u64::from((there & ((1 << slot) - 1)).count_ones());
-        self.dense_indices = (0..PAGE).map(|slot| before(slot) << (4 * slot)).sum();
-        self.occupied = there;
+    fn set_occupied(&mut self, bitmap: u16) {
+        let count_before = |slot: usize| u64::from((bitmap & ((1 << slot) - 1)).count_ones());
+        self.dense_indices = (0..PAGE).map(|slot| count_before(slot) << (4 * slot)).sum();
+        self.occupied = bitmap;
     }
     fn connections(&self) -> &[Connection] {
         self.connections.as_deref().unwrap_or_default()
     }
     #[inline]
     fn get(&self, slot: usize) -> Option<&Connection> {
-        let (place, there) = self.dense_index(slot);
-        if there { self.connections().get(place) } else { None }
+        let (index, is_occupied) = self.dense_index(slot);
+        if is_occupied { self.connections().get(index) } else { None }
     }
     #[inline]
     fn get_mut(&mut self, slot: usize) -> Option<&mut Connection> {
-        let (place, there) = self.dense_index(slot);
-        let held = self.connections.as_mut().filter(|_| there)?;
-        if !held.is_unique() {
-            copy(held);
+        let (index, is_occupied) = self.dense_index(slot);
+        let stored = self.connections.as_mut().filter(|_| is_occupied)?;
+        if !stored.is_unique() {
+            copy(stored);
         }
-        Arc::get_mut(held)?.get_mut(place)
+        Arc::get_mut(stored)?.get_mut(index)
     }
     fn insert(&mut self, slot: usize, connection: Connection) {
-        let (place, there) = self.dense_index(slot);
-        assert!(!there, "connection numbers are used once");
+        let (index, is_occupied) = self.dense_index(slot);
+        assert!(!is_occupied, "connection numbers are used once");
         self.set_occupied(self.occupied | 1 << slot);
-        let (before, after) = self.connections().split_at(place);
-        let held: Vec<Connection> =
+        let (before, after) = self.connections().split_at(index);
+        let stored: Vec<Connection> =
             before.iter().cloned().chain([connection]).chain(after.iter().cloned()).collect();
-        self.connections = Some(held.into());
+        self.connections = Some(stored.into());
     }
     fn remove(&mut self, slot: usize) {
-        let (place, there) = self.dense_index(slot);
-        if !there {
+        let (index, is_occupied) = self.dense_index(slot);
+        if !is_occupied {
             return;
         }
         self.set_occupied(self.occupied & !(1 << slot));
-        let (before, rest) = self.connections().split_at(place);
-        let held: Vec<Connection> = before.iter().chain(&rest[1..]).cloned().collect();
-        self.connections = if held.is_empty() { None } else { Some(held.into()) };
+        let (before, rest) = self.connections().split_at(index);
+        let stored: Vec<Connection> = before.iter().chain(&rest[1..]).cloned().collect();
+        self.connections = if stored.is_empty() { None } else { Some(stored.into()) };
     }
     /// The connections with their slots, in ascending order.
     fn iter(&self) -> impl Iterator<Item = (usize, &Connection)> {
@@ -135,8 +135,8 @@ impl Page {
 
 /// Copies a page's connections so that no snapshot shares them.
 #[cold]
-fn copy(held: &mut Arc<[Connection]>) {
-    *held = held.iter().cloned().collect();
+fn copy(stored: &mut Arc<[Connection]>) {
+    *stored = stored.iter().cloned().collect();
 }
 
 /// The number of pages in a `PageBlock`.
@@ -181,14 +181,14 @@ impl Connections {
     #[inline]
     pub(in crate::sim) fn received_count(&self, conn: ConnId) -> u8 {
         let (block, page, slot) = locate(conn);
-        let answers = self.blocks.get(block).and_then(|own| own.as_ref()?.received_counts.as_ref());
-        answers.map_or(0, |answers| answers[page * PAGE + slot])
+        let counts = self.blocks.get(block).and_then(|entry| entry.as_ref()?.received_counts.as_ref());
+        counts.map_or(0, |counts| counts[page * PAGE + slot])
     }
     pub(in crate::sim) fn count_received(&mut self, conn: ConnId) {
         let (block, page, slot) = locate(conn);
         if let Some(Some(block)) = self.blocks.get_mut(block) {
-            let answers = block.received_counts.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
-            Arc::make_mut(answers)[page * PAGE + slot] += 1;
+            let counts = block.received_counts.get_or_insert_with(|| Arc::new([0; PAGE * PAGES]));
+            Arc::make_mut(counts)[page * PAGE + slot] += 1;
         }
     }
     pub(in crate::sim) fn insert(&mut self, conn: ConnId, connection: Connection) {
@@ -206,7 +206,7 @@ impl Connections {
                 page.connections =
                     Some(run.iter().map(|(_, connection)| connection.clone()).collect());
             } else {
-                run.iter().for_each(|(conn, own)| page.insert(locate(*conn).2, own.clone()));
+                run.iter().for_each(|(conn, member)| page.insert(locate(*conn).2, member.clone()));
             }
         }
     }
@@ -217,12 +217,12 @@ impl Connections {
         &mut Arc::make_mut(&mut self.blocks[block].get_or_insert_default().pages)[page]
     }
     pub(in crate::sim) fn remove(&mut self, conn: ConnId) {
-        let (at, page, slot) = locate(conn);
-        let Some(Some(block)) = self.blocks.get_mut(at) else { return };
-        let left = Arc::make_mut(&mut block.pages);
-        left[page].remove(slot);
-        if left.iter().all(|page| page.occupied == 0) {
-            self.blocks[at] = None;
+        let (block_ix, page, slot) = locate(conn);
+        let Some(Some(block)) = self.blocks.get_mut(block_ix) else { return };
+        let pages = Arc::make_mut(&mut block.pages);
+        pages[page].remove(slot);
+        if pages.iter().all(|page| page.occupied == 0) {
+            self.blocks[block_ix] = None;
         }
     }
     /// Allocates the ID of a connection that the world opens for a client.
@@ -230,12 +230,12 @@ impl Connections {
         self.next += 1;
         ConnId((self.next - 1) << 1)
     }
-    /// The endpoints whose owner satisfies `pick`, ordered by connection number.
-    pub(in crate::sim) fn ends(&self, mut pick: impl FnMut(EndpointOwner) -> bool) -> Vec<ConnId> {
+    /// The endpoints whose owner satisfies `predicate`, ordered by connection number.
+    pub(in crate::sim) fn ends(&self, mut predicate: impl FnMut(EndpointOwner) -> bool) -> Vec<ConnId> {
         let mut found = Vec::new();
         for (conn, connection) in self.iter() {
             for (side, &end) in connection.ends.iter().enumerate() {
-                if pick(end) {
+                if predicate(end) {
                     found.push(ConnId(conn.0 | side as u32));
                 }
             }

@@ -37,10 +37,10 @@ impl World {
     pub(in crate::sim) fn log_container_event(
         &mut self,
         ix: ContainerIx,
-        life: ContainerEvent,
+        event: ContainerEvent,
         trace: &mut Trace<'_>,
     ) -> EntryId {
-        self.log_entry(EntrySource::Container(ix), EntryKind::Container(life), trace)
+        self.log_entry(EntrySource::Container(ix), EntryKind::Container(event), trace)
     }
 
     pub(in crate::sim) fn namespace_owner(&self, ix: ContainerIx) -> Option<ContainerIx> {
@@ -51,34 +51,34 @@ impl World {
     /// Docker begins to start a container, unless something else happened to it meanwhile.
     pub(in crate::sim) fn start_due(&mut self, pid: Pid, log: &mut dyn Log) {
         let runtime = self.runtime(pid.ix);
-        let waits = matches!(
+        let is_waiting = matches!(
             runtime.state,
             RuntimeState::Created | RuntimeState::Starting | RuntimeState::Exited(_)
         );
-        if runtime.incarnation == pid.incarnation && waits {
+        if runtime.incarnation == pid.incarnation && is_waiting {
             self.start(pid.ix, &mut Trace::of(None, log));
         }
     }
 
     pub(in crate::sim) fn start(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) {
-        let plain = self.spec.is_host_only();
+        let is_host_only = self.spec.is_host_only();
         self.runtime_mut(ix).incarnation += 1;
-        let together = self.was_already_running(ix);
+        let was_running = self.was_already_running(ix);
         let runtime = self.runtime_mut(ix);
         runtime.state = RuntimeState::Starting;
         runtime.stopped = false;
-        let delay = if together {
+        let delay_us = if was_running {
             STARTING_US
-        } else if plain {
+        } else if is_host_only {
             500 + runtime.rng.below(1500)
         } else {
             180_000 + runtime.rng.below(240_000)
         };
         let pid = runtime.pid(ix);
-        if !plain {
+        if !is_host_only {
             self.log_container_event(ix, ContainerEvent::Starting, trace);
         }
-        self.event_queue.add(self.now.plus_micros(delay), Event::Started(pid));
+        self.event_queue.add(self.now.plus_micros(delay_us), Event::Started(pid));
     }
 
     pub(in crate::sim) fn container_started(&mut self, pid: Pid, log: &mut dyn Log) {
@@ -88,8 +88,8 @@ impl World {
         {
             return;
         }
-        if let Err(refused) = self.join_network(ix) {
-            self.log_container_event(ix, refused, &mut Trace::of(None, log));
+        if let Err(failure) = self.join_network(ix) {
+            self.log_container_event(ix, failure, &mut Trace::of(None, log));
             self.runtime_mut(ix).state = RuntimeState::Exited(128);
             return;
         }
@@ -105,11 +105,11 @@ impl World {
         self.schedule_health_check(pid);
         match self.spec.containers[usize::from(ix.0)].program.clone() {
             Program::Server(_) => {
-                let together = self.was_already_running(ix);
+                let was_running = self.was_already_running(ix);
                 let runtime = self.runtime_mut(ix);
                 runtime.state = RuntimeState::Loading;
-                let reading = if together { LOADING_US } else { 4000 + runtime.rng.below(8000) };
-                self.event_queue.add(self.now.plus_micros(reading), Event::Ready(pid));
+                let loading_us = if was_running { LOADING_US } else { 4000 + runtime.rng.below(8000) };
+                self.event_queue.add(self.now.plus_micros(loading_us), Event::Ready(pid));
             }
             Program::Cli { sleep, .. } => {
                 self.runtime_mut(ix).state = RuntimeState::Idle;
@@ -177,6 +177,7 @@ impl World {
         self.end_process(pid, SIGKILL_EXIT_CODE, Some(because), log);
     }
 
+    /// Ends a process and closes its connections. Returns the log entry of the exit, or `None` if it was not up.
     pub(in crate::sim) fn end_process(
         &mut self,
         pid: Pid,
@@ -188,8 +189,8 @@ impl World {
         if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return None;
         }
-        let before = std::mem::replace(&mut self.runtime_mut(ix).state, RuntimeState::Exited(code));
-        if let (RuntimeState::Serving(process), Some(server)) = (&before, self.server(ix)) {
+        let old_state = std::mem::replace(&mut self.runtime_mut(ix).state, RuntimeState::Exited(code));
+        if let (RuntimeState::Serving(process), Some(server)) = (&old_state, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
             self.preserve_claim(ix, process);
@@ -202,7 +203,7 @@ impl World {
         for conn in self.connections.ends(|end| end == EndpointOwner::Process(pid)) {
             self.close(conn, Some(exited), log);
         }
-        if let RuntimeState::Job(client) = before {
+        if let RuntimeState::Job(client) = old_state {
             self.end_client(client, log);
         }
         Some(exited)
@@ -254,14 +255,14 @@ impl World {
         if runtime.started_at + BACKOFF_RESET_AFTER <= now {
             runtime.restart_count = 0;
         }
-        let again = !runtime.stopped
+        let restarts = !runtime.stopped
             && match policy {
                 Restart::No => false,
                 Restart::Always | Restart::UnlessStopped => true,
                 Restart::OnFailure(0) => code != 0,
-                Restart::OnFailure(most) => code != 0 && runtime.restart_count < most,
+                Restart::OnFailure(max_retries) => code != 0 && runtime.restart_count < max_retries,
             };
-        if again {
+        if restarts {
             let delay_ms = (FIRST_BACKOFF_MS << runtime.restart_count.min(10)).min(MAX_BACKOFF_MS);
             runtime.restart_count += 1;
             runtime.state = RuntimeState::Starting;
@@ -275,16 +276,16 @@ impl World {
         }
     }
 
-    /// Kills a container with `SIGKILL`. If `by_person` is set, the restart policy does not apply.
+    /// Kills a container with `SIGKILL`. If `by_user` is set, the restart policy does not apply.
     pub(in crate::sim) fn kill(
         &mut self,
         ix: ContainerIx,
-        by_person: bool,
+        by_user: bool,
         because: EntryId,
         log: &mut dyn Log,
     ) {
         let runtime = self.runtime_mut(ix);
-        runtime.stopped = by_person;
+        runtime.stopped = by_user;
         let pid = runtime.pid(ix);
         if let RuntimeState::Starting | RuntimeState::Created = runtime.state {
             runtime.incarnation += 1;

@@ -48,21 +48,21 @@ impl ContainerRecord {
 
     /// The container's output as timestamped lines.
     pub(in crate::sim) fn lines(&self) -> Vec<(Time, String)> {
-        let (mut lines, mut open) = (Vec::new(), String::new());
+        let (mut lines, mut partial_line) = (Vec::new(), String::new());
         for entry in self.output.iter().flat_map(|chunk| chunk.iter()) {
             match &entry.kind {
                 EntryKind::Logged(line) => lines
                     .extend(line.format(entry.at).lines().map(|line| (entry.at, line.to_owned()))),
-                EntryKind::Output(output) => open += &String::from_utf8_lossy(&output.bytes),
+                EntryKind::Output(output) => partial_line += &String::from_utf8_lossy(&output.bytes),
                 _ => {}
             }
-            while let Some((line, rest)) = open.split_once('\n') {
+            while let Some((line, rest)) = partial_line.split_once('\n') {
                 lines.push((entry.at, line.to_owned()));
-                open = rest.to_owned();
+                partial_line = rest.to_owned();
             }
         }
         let last = lines.last().map_or(Time::default(), |(at, _)| *at);
-        lines.extend((!open.is_empty()).then_some((last, open)));
+        lines.extend((!partial_line.is_empty()).then_some((last, partial_line)));
         lines
     }
 }
@@ -100,9 +100,9 @@ impl World {
                     self.record_output(ix, entry);
                 }
             }
-            (EntryKind::Container(life), EntrySource::Container(ix)) => {
+            (EntryKind::Container(event), EntrySource::Container(ix)) => {
                 let record = Arc::make_mut(&mut self.runtime_mut(ix).record);
-                match life {
+                match event {
                     ContainerEvent::Created => {
                         *record = ContainerRecord {
                             created: Some(entry.at),
@@ -110,12 +110,12 @@ impl World {
                         }
                     }
                     ContainerEvent::Exited(_) | ContainerEvent::PowerLost => {
-                        record.exited = life.exit_code().map(|code| (entry.at, code))
+                        record.exited = event.exit_code().map(|code| (entry.at, code))
                     }
                     ContainerEvent::Starting => record.start_failure = None,
                     ContainerEvent::NoNetworkToJoin
                     | ContainerEvent::AddressInUse
-                    | ContainerEvent::PortAllocated { .. } => record.start_failure = Some(*life),
+                    | ContainerEvent::PortAllocated { .. } => record.start_failure = Some(*event),
                     ContainerEvent::Removed => self.forget_shell(Place::Container(ix)),
                     _ => {}
                 }
@@ -125,7 +125,7 @@ impl World {
     }
 
     fn record_output(&mut self, ix: ContainerIx, entry: &Entry) {
-        let container = self.spec.container(ix).and_then(|own| own.parent).unwrap_or(ix);
+        let container = self.spec.container(ix).and_then(|it| it.parent).unwrap_or(ix);
         Arc::make_mut(&mut self.runtime_mut(container).record).push(entry);
     }
 }

@@ -21,28 +21,28 @@ use std::net::SocketAddr;
 impl World {
     /// Delivers the packet in `slot`, or reschedules it if it has been delayed.
     #[inline(never)]
-    pub(in crate::sim) fn deliver(&mut self, slot: u32, turn: u64, log: &mut dyn Log) {
-        let Some(packet) = self.network.packets.get_for_event(slot, turn) else { return };
+    pub(in crate::sim) fn deliver(&mut self, slot: u32, seq: u64, log: &mut dyn Log) {
+        let Some(packet) = self.network.packets.get_for_event(slot, seq) else { return };
         if self.now < packet.arrives_at {
             return self.event_queue.add_arrival(packet.arrives_at, slot);
         }
-        let is_of_the_bus = matches!(packet.payload, Payload::Bus(_));
+        let is_bus = matches!(packet.payload, Payload::Bus(_));
         if log.wants_packets() || self.network.recent_packets.is_some() {
             self.report_arrival(slot, log);
         }
-        if !is_of_the_bus {
+        if !is_bus {
             return self.deliver_other(slot, log);
         }
         let Some(packet) = self.network.packets.take(slot) else { return };
         let Packet { id, to, sent_at, payload, caused_by, .. } = packet;
         let Payload::Bus(message) = payload else { unreachable!("it is of the bus") };
         let kind = PacketKind::Bus(message.kind());
-        let Some((holder, cause)) = self.register_arrival(to, (id, kind, sent_at, caused_by), log)
+        let Some((owner, cause)) = self.register_arrival(to, (id, kind, sent_at, caused_by), log)
         else {
             return;
         };
         let mut trace = Trace::of(Some(cause), log);
-        match self.reading_process(holder) {
+        match self.reading_process(owner) {
             Some(pid) => self.step_packet(pid, to, message, &mut trace),
             None => self.deliver_to_endpoint(to, Payload::Bus(message), &mut trace),
         }
@@ -75,27 +75,27 @@ impl World {
             self.may_have_room(to);
             return None;
         };
-        let (holder, from) = (connection.ends[side(to)], connection.places[1 - side(to)]);
+        let (owner, from) = (connection.ends[side(to)], connection.places[1 - side(to)]);
         if connection.is_nagled(to.other()) {
             self.on_opener_received(to, sent_at, log);
         }
-        Some((holder, Cause::Packet { packet, kind, from, sent_at, caused_by }))
+        Some((owner, Cause::Packet { packet, kind, from, sent_at, caused_by }))
     }
 
     #[inline(never)]
     fn report_arrival(&mut self, slot: u32, log: &mut dyn Log) {
         let Some(packet) = self.network.packets.get(slot) else { return };
-        let note = self.describe(packet);
+        let info = self.describe(packet);
         if log.wants_packets() {
-            log.packet(self.now, PacketEvent::Delivered(&note, packet.payload.message()));
+            log.packet(self.now, PacketEvent::Delivered(&info, packet.payload.message()));
         }
-        self.network.record_packet(&note);
+        self.network.record_packet(&info);
     }
 
     /// The process that owns an endpoint, if it reads arriving data immediately, with no need for buffering.
     #[inline]
-    fn reading_process(&mut self, holder: EndpointOwner) -> Option<Pid> {
-        let EndpointOwner::Process(pid) = holder else { return None };
+    fn reading_process(&mut self, owner: EndpointOwner) -> Option<Pid> {
+        let EndpointOwner::Process(pid) = owner else { return None };
         let is_live = self.process_mut(pid)?.mode == Mode::Live;
         (is_live && self.spec.wake_up_delay == RandomDelay::none()).then_some(pid)
     }
@@ -206,15 +206,15 @@ impl World {
         }
     }
 
-    /// Converts a payload to a node input. `None` if `mine` no longer owns the endpoint `to`.
+    /// Converts a payload to a node input. `None` if `owner` no longer owns the endpoint `to`.
     pub(in crate::sim) fn as_input(
         &mut self,
         to: ConnId,
         payload: Payload,
-        mine: EndpointOwner,
+        owner: EndpointOwner,
     ) -> Option<Input> {
         let connection = self.connections.get(to)?;
-        if connection.ends[side(to)] != mine {
+        if connection.ends[side(to)] != owner {
             return None;
         }
         match payload {

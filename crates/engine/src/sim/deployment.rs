@@ -15,7 +15,7 @@ use slotlab_common::primitives::Rng;
 use std::sync::Arc;
 
 fn named(spec: &Spec, name: &str) -> Option<ContainerIx> {
-    spec.containers.iter().position(|own| own.name == name).map(|ix| ContainerIx(ix as u16))
+    spec.containers.iter().position(|container| container.name == name).map(|ix| ContainerIx(ix as u16))
 }
 
 fn namespace<'a>(spec: &'a Spec, container: &Container) -> Option<&'a Namespace> {
@@ -35,9 +35,9 @@ fn is_server(container: &Container) -> bool {
 fn is_same_program(old: &Program, new: &Program) -> bool {
     match (old, new) {
         (Program::Server(old), Program::Server(new)) => {
-            let plain =
+            let without_identity =
                 |server: &Server| Server { node_id: None, nodes_conf: None, ..server.clone() };
-            plain(old) == plain(new)
+            without_identity(old) == without_identity(new)
         }
         (Program::Shell(old), Program::Shell(new)) => {
             (&old.argv, &old.variables) == (&new.argv, &new.variables)
@@ -56,21 +56,21 @@ impl World {
     /// Whether container `ix` of `new` differs from the existing container of the same name.
     pub(in crate::sim) fn is_outdated(&self, new: &Spec, ix: ContainerIx) -> bool {
         let Some(old_ix) = self.find_deployed(new, ix) else { return false };
-        let (old, own) =
+        let (old, container) =
             (&self.spec.containers[usize::from(old_ix.0)], &new.containers[usize::from(ix.0)]);
-        let beside = |spec: &'_ Spec, ix| -> Vec<Program> {
+        let inner_programs = |spec: &'_ Spec, ix| -> Vec<Program> {
             spec.containers
                 .iter()
-                .filter(|own| own.parent == Some(ix))
-                .map(|own| own.program.clone())
+                .filter(|container| container.parent == Some(ix))
+                .map(|container| container.program.clone())
                 .collect()
         };
-        let (before, after) = (beside(&self.spec, old_ix), beside(new, ix));
-        let same_programs = is_same_program(&old.program, &own.program)
+        let (before, after) = (inner_programs(&self.spec, old_ix), inner_programs(new, ix));
+        let same_programs = is_same_program(&old.program, &container.program)
             && before.len() == after.len()
             && before.iter().zip(&after).all(|(old, new)| is_same_program(old, new));
         // Ports may have been added to a running container, for another server or by `--publish`.
-        let same_network = match (namespace(&self.spec, old), namespace(new, own)) {
+        let same_network = match (namespace(&self.spec, old), namespace(new, container)) {
             (Some(old), Some(new)) => {
                 let ips = |space: &Namespace| {
                     space.addresses.iter().map(|(_, ip)| *ip).collect::<Vec<_>>()
@@ -80,12 +80,12 @@ impl World {
             }
             _ => true,
         };
-        let same_owner = owner_name(&self.spec, old) == owner_name(new, own);
+        let same_owner = owner_name(&self.spec, old) == owner_name(new, container);
         !(same_programs
             && same_network
             && same_owner
-            && old.restart == own.restart
-            && visible_variables(old).eq(visible_variables(own)))
+            && old.restart == container.restart
+            && visible_variables(old).eq(visible_variables(container)))
     }
 
     /// Adds or redefines the `chosen` containers of `new`, and returns their indices in this world. Running containers
@@ -105,26 +105,26 @@ impl World {
         let inner = (0..)
             .map(ContainerIx)
             .zip(&new.containers)
-            .filter(|(_, own)| own.parent.is_some_and(|ix| defined.contains(&ix)));
+            .filter(|(_, container)| container.parent.is_some_and(|ix| defined.contains(&ix)));
         defined.extend(inner.map(|(ix, _)| ix).collect::<Vec<_>>());
-        let places: Vec<ContainerIx> =
+        let targets: Vec<ContainerIx> =
             defined.iter().map(|&ix| reserve(&mut spec, new, ix)).collect();
         // Define namespace owners first, because the other containers refer to their namespaces.
-        for owners in [true, false] {
-            for (&ix, &place) in defined.iter().zip(&places) {
-                let own = &new.containers[usize::from(ix.0)];
-                if owners == (namespace(new, own).and_then(|space| space.owner) == Some(ix)) {
-                    define(&mut spec, new, own, place, self.network.host);
+        for is_owner_pass in [true, false] {
+            for (&ix, &target) in defined.iter().zip(&targets) {
+                let container = &new.containers[usize::from(ix.0)];
+                if is_owner_pass == (namespace(new, container).and_then(|space| space.owner) == Some(ix)) {
+                    define(&mut spec, new, container, target, self.network.host);
                 }
             }
         }
         spec.host_addresses
             .extend(new.host_addresses.iter().filter(|ip| !self.spec.host_addresses.contains(ip)));
         self.replace_spec(spec);
-        for place in places {
-            Arc::make_mut(&mut self.address_changes).remove(&place);
-            let Some(server) = self.server(place).cloned() else { continue };
-            if let Some(text) = server.nodes_conf.filter(|_| !self.runtime(place).has_lost_id) {
+        for target in targets {
+            Arc::make_mut(&mut self.address_changes).remove(&target);
+            let Some(server) = self.server(target).cloned() else { continue };
+            if let Some(text) = server.nodes_conf.filter(|_| !self.runtime(target).has_lost_id) {
                 self.disks
                     .entry(server.disk)
                     .or_insert(Disk { nodes_conf: Some(text.into()), ..Disk::default() });
@@ -160,47 +160,47 @@ impl World {
 
 /// Finds the index in `spec` for container `ix` of `new`: that of the container with the same name, or a new one.
 fn reserve(spec: &mut Spec, new: &Spec, ix: ContainerIx) -> ContainerIx {
-    let own = &new.containers[usize::from(ix.0)];
-    if let Some(place) = named(spec, &own.name) {
+    let container = &new.containers[usize::from(ix.0)];
+    if let Some(existing) = named(spec, &container.name) {
         // Detach its additional programs. They are redefined if the new spec still has them.
-        for inner in spec.containers.iter_mut().filter(|inner| inner.parent == Some(place)) {
+        for inner in spec.containers.iter_mut().filter(|inner| inner.parent == Some(existing)) {
             inner.parent = None;
         }
-        let old = &mut spec.containers[usize::from(place.0)];
-        if is_server(old) == is_server(own) {
-            return place;
+        let old = &mut spec.containers[usize::from(existing.0)];
+        if is_server(old) == is_server(container) {
+            return existing;
         }
         old.name += ":replaced";
         old.service += ":replaced";
     }
     let namespace = NamespaceIx(u16::MAX);
-    spec.containers.push(Container { namespace, ..own.clone() });
+    spec.containers.push(Container { namespace, ..container.clone() });
     ContainerIx(spec.containers.len() as u16 - 1)
 }
 
-/// Stores the container `own` of `new` at `place` in `spec`, translating its indices to those of `spec`.
-fn define(spec: &mut Spec, new: &Spec, own: &Container, place: ContainerIx, host: NamespaceIx) {
-    let here = |spec: &Spec, ix: ContainerIx| named(spec, &new.container(ix)?.name);
-    let owner = namespace(new, own).and_then(|space| here(spec, space.owner?));
-    let home = match (owner, namespace(new, own)) {
-        (Some(owner), Some(space)) if owner == place => define_namespace(spec, new, space, place),
+/// Stores the container `source` of `new` at index `target` in `spec`, translating its indices to those of `spec`.
+fn define(spec: &mut Spec, new: &Spec, source: &Container, target: ContainerIx, host: NamespaceIx) {
+    let translate = |spec: &Spec, ix: ContainerIx| named(spec, &new.container(ix)?.name);
+    let owner = namespace(new, source).and_then(|space| translate(spec, space.owner?));
+    let namespace_ix = match (owner, namespace(new, source)) {
+        (Some(owner), Some(space)) if owner == target => define_namespace(spec, new, space, target),
         (Some(owner), _) => spec.containers[usize::from(owner.0)].namespace,
         (None, _) => host,
     };
-    let depends_on = own
+    let depends_on = source
         .depends_on
         .iter()
-        .filter_map(|it| Some(Dependency { container: here(spec, it.container)?, ..*it }))
+        .filter_map(|it| Some(Dependency { container: translate(spec, it.container)?, ..*it }))
         .collect();
-    let parent = own.parent.and_then(|ix| here(spec, ix));
+    let parent = source.parent.and_then(|ix| translate(spec, ix));
     let mut container =
-        Container { namespace: home, depends_on, parent, starts_stopped: false, ..own.clone() };
+        Container { namespace: namespace_ix, depends_on, parent, starts_stopped: false, ..source.clone() };
     if let Program::Server(server) = &mut container.program {
         let is_taken =
-            |id| spec.servers().any(|(ix, other)| ix != place && other.node_id == Some(id));
+            |id| spec.servers().any(|(ix, other)| ix != target && other.node_id == Some(id));
         server.node_id = server.node_id.filter(|id| !is_taken(*id));
     }
-    spec.containers[usize::from(place.0)] = container;
+    spec.containers[usize::from(target.0)] = container;
 }
 
 fn define_namespace(
@@ -210,29 +210,29 @@ fn define_namespace(
     owner: ContainerIx,
 ) -> NamespaceIx {
     let mut network = |ix: NetworkIx| {
-        let own = &new.networks[usize::from(ix.0)];
-        let place = spec
+        let new_network = &new.networks[usize::from(ix.0)];
+        let index = spec
             .networks
             .iter()
-            .position(|other| other.name == own.name)
+            .position(|other| other.name == new_network.name)
             .unwrap_or(spec.networks.len());
-        match spec.networks.get_mut(place) {
-            Some(old) => old.clone_from(own),
-            None => spec.networks.push(own.clone()),
+        match spec.networks.get_mut(index) {
+            Some(old) => old.clone_from(new_network),
+            None => spec.networks.push(new_network.clone()),
         }
-        NetworkIx(place as u16)
+        NetworkIx(index as u16)
     };
     let addresses = space.addresses.iter().map(|&(ix, ip)| (network(ix), ip)).collect();
     let dynamic_networks = space.dynamic_networks.iter().map(|&ix| network(ix)).collect();
     let space = Namespace { owner: Some(owner), addresses, dynamic_networks, ..space.clone() };
-    let place = spec
+    let index = spec
         .namespaces
         .iter()
         .position(|old| old.owner == Some(owner))
         .unwrap_or(spec.namespaces.len());
-    match spec.namespaces.get_mut(place) {
+    match spec.namespaces.get_mut(index) {
         Some(old) => *old = space,
         None => spec.namespaces.push(space),
     }
-    NamespaceIx(place as u16)
+    NamespaceIx(index as u16)
 }

@@ -46,7 +46,7 @@ impl ComposeUp {
     pub fn new(spec: &Spec) -> ComposeUp {
         let mut up = ComposeUp {
             tasks: vec![Task::Pending; spec.containers.len()],
-            started: spec.containers.iter().map(|own| own.parent.is_some()).collect(),
+            started: spec.containers.iter().map(|container| container.parent.is_some()).collect(),
             start: spec.start,
             ended_at: None,
             error: None,
@@ -68,9 +68,9 @@ impl ComposeUp {
         if self.ended_at.is_some() {
             return false;
         }
-        let heard = match (&entry.kind, entry.source) {
-            (EntryKind::Container(life), EntrySource::Container(ix)) => {
-                self.handle_container_event(spec, ix, *life, entry.at)
+        let is_relevant = match (&entry.kind, entry.source) {
+            (EntryKind::Container(event), EntrySource::Container(ix)) => {
+                self.handle_container_event(spec, ix, *event, entry.at)
             }
             (EntryKind::Action(action), _) => self.handle_action(action, entry.at),
             _ => false,
@@ -78,21 +78,21 @@ impl ComposeUp {
         if self.started.iter().all(|&started| started) {
             self.ended_at = Some(entry.at);
         }
-        heard
+        is_relevant
     }
 
     fn handle_container_event(
         &mut self,
         spec: &Spec,
         ix: ContainerIx,
-        life: ContainerEvent,
+        event: ContainerEvent,
         at: Time,
     ) -> bool {
         let n = usize::from(ix.0);
         if self.tasks.len() <= n {
             return false;
         }
-        match life {
+        match event {
             ContainerEvent::Created => {
                 self.set_done(n, at, "Created");
                 self.begin(n + 1, at);
@@ -112,10 +112,10 @@ impl ComposeUp {
                 if !self.started[n] =>
             {
                 // The row keeps its status, because Compose exits in the middle of the step.
-                self.error = start_error(life);
+                self.error = start_error(event);
                 self.ended_at = Some(at);
             }
-            _ if let Some(code) = life.exit_code()
+            _ if let Some(code) = event.exit_code()
                 && code != 0
                 && is_awaited(spec, ix, |u| u == DependencyCondition::Completed) =>
             {
@@ -147,17 +147,17 @@ impl ComposeUp {
 
     /// The rows of the progress table, in the order in which Compose reached them.
     pub fn rows(&self, spec: &Spec, now: Time) -> Vec<UpRow> {
-        let made = NETWORKS_US <= now.micros_since(self.start);
+        let has_networks = NETWORKS_US <= now.micros_since(self.start);
         let network = |name: &str| UpRow {
             resource: format!("Network {name}"),
-            status: if made { "Created" } else { "Creating" }.into(),
-            progress: if made { RowProgress::Done } else { RowProgress::Working },
+            status: if has_networks { "Created" } else { "Creating" }.into(),
+            progress: if has_networks { RowProgress::Done } else { RowProgress::Working },
             elapsed_ms: now.micros_since(self.start).min(NETWORKS_US) / 1000,
         };
-        let networks = spec.networks.iter().map(|own| network(&own.name));
+        let networks = spec.networks.iter().map(|item| network(&item.name));
         let containers = spec.containers.iter().zip(&self.tasks);
-        let containers = containers.filter(|(own, _)| own.parent.is_none());
-        networks.chain(containers.filter_map(|(own, task)| row(own, task, now))).collect()
+        let containers = containers.filter(|(item, _)| item.parent.is_none());
+        networks.chain(containers.filter_map(|(item, task)| row(item, task, now))).collect()
     }
 
     /// Marks container `n` as being created. Compose creates containers one at a time.
@@ -192,15 +192,15 @@ impl ComposeUp {
     /// After `ix` has started, marks as `Waiting` the containers that its dependents need to become healthy or to
     /// complete.
     fn wait_for_dependencies(&mut self, spec: &Spec, ix: ContainerIx, at: Time) {
-        let of =
-            |own: &&Container| own.depends_on.iter().any(|dependency| dependency.container == ix);
-        for own in spec.containers.iter().filter(of) {
-            let runs = |on: ContainerIx| self.started.get(usize::from(on.0)) == Some(&true);
-            if !own.depends_on.iter().all(|dependency| runs(dependency.container)) {
+        let is_dependent =
+            |dependent: &&Container| dependent.depends_on.iter().any(|dependency| dependency.container == ix);
+        for dependent in spec.containers.iter().filter(is_dependent) {
+            let has_started = |on: ContainerIx| self.started.get(usize::from(on.0)) == Some(&true);
+            if !dependent.depends_on.iter().all(|dependency| has_started(dependency.container)) {
                 continue;
             }
             for dependency in
-                own.depends_on.iter().filter(|d| d.condition != DependencyCondition::Started)
+                dependent.depends_on.iter().filter(|d| d.condition != DependencyCondition::Started)
             {
                 self.set_working(usize::from(dependency.container.0), at, "Waiting");
             }
@@ -224,9 +224,9 @@ impl ComposeUp {
     }
 }
 
-/// The Docker daemon's error message if `life` is a failure to start.
-pub fn start_error(life: ContainerEvent) -> Option<String> {
-    let why = match life {
+/// The Docker daemon's error message if `event` is a failure to start.
+pub fn start_error(event: ContainerEvent) -> Option<String> {
+    let why = match event {
         ContainerEvent::NoNetworkToJoin => "cannot join network of a non running container".into(),
         ContainerEvent::AddressInUse => "Address already in use".into(),
         ContainerEvent::PortAllocated { port } => format!(
@@ -250,10 +250,10 @@ pub fn start_error(life: ContainerEvent) -> Option<String> {
     Some(print::daemon_error(&why))
 }
 
-/// Whether any container depends on `ix` with a condition that satisfies `partial_output`.
-fn is_awaited(spec: &Spec, ix: ContainerIx, so_far: impl Fn(DependencyCondition) -> bool) -> bool {
-    let mut dependencies = spec.containers.iter().flat_map(|own| &own.depends_on);
-    dependencies.any(|dependency| dependency.container == ix && so_far(dependency.condition))
+/// Whether any container depends on `ix` with a condition that satisfies `predicate`.
+fn is_awaited(spec: &Spec, ix: ContainerIx, predicate: impl Fn(DependencyCondition) -> bool) -> bool {
+    let mut dependencies = spec.containers.iter().flat_map(|container| &container.depends_on);
+    dependencies.any(|dependency| dependency.container == ix && predicate(dependency.condition))
 }
 
 fn row(container: &Container, task: &Task, now: Time) -> Option<UpRow> {

@@ -35,7 +35,7 @@ pub(in crate::sim) enum Event {
     StartJob(Pid),
     /// Docker has finished starting a container.
     Started(Pid),
-    /// The sender's kernel retransmits lost packets to the endpoint `to`. `round` counts the earlier retransmissions.
+    /// The sender's kernel retransmits lost packets to the endpoint `to`. `attempt` counts the earlier retransmissions.
     Retransmit { to: ConnId, attempt: u32 },
     /// The delayed ACK for data sent to the endpoint `to` reaches the sender.
     Acknowledged { to: ConnId },
@@ -55,7 +55,7 @@ pub(in crate::sim) enum QueueItem {
     Event(Event),
 }
 
-/// An item's position in the queue: its time, then `turn`, a sequence number that orders items with equal times.
+/// An item's position in the queue: its time, then `seq`, a sequence number that orders items with equal times.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in crate::sim) struct QueuePosition {
     pub(in crate::sim) at: Time,

@@ -1,6 +1,6 @@
 //! Checks of cluster health, based on the servers' own views.
 //!
-//! `service` computes what a client would get.
+//! `World::availability` computes what a client would get.
 
 use super::World;
 use crate::node::Node;
@@ -19,11 +19,11 @@ impl World {
     ///
     /// Replicas may still be waiting for their first synchronization.
     pub fn has_formed(&self, servers: &[ContainerIx]) -> bool {
-        let has_part = |node: &Node| {
+        let has_role = |node: &Node| {
             let me = node.cluster().me();
             me.is_replica() || !me.slots().is_empty()
         };
-        self.is_ok_for(servers) && self.all_servers_match(servers, has_part)
+        self.is_ok_for(servers) && self.all_servers_match(servers, has_role)
     }
 
     /// Whether [`World::has_formed`] holds, and each replica among `servers` has synchronized with
@@ -40,10 +40,10 @@ impl World {
     pub fn is_settled(&self) -> bool {
         let mut views = self.nodes().map(|(_, node)| {
             let known = node.cluster().topology().nodes.into_iter();
-            let mut parts: Vec<_> =
+            let mut rows: Vec<_> =
                 known.map(|it| (it.id, it.master, it.slots.to_string())).collect();
-            parts.arrange(Ord::cmp);
-            (node.cluster().state_ok() && is_master_or_synced(node)).then_some(parts)
+            rows.arrange(Ord::cmp);
+            (node.cluster().state_ok() && is_master_or_synced(node)).then_some(rows)
         });
         let Some(Some(first)) = views.next() else { return false };
         views.all(|view| view.as_ref() == Some(&first))
@@ -58,8 +58,8 @@ impl World {
         })
     }
 
-    fn all_servers_match(&self, servers: &[ContainerIx], holds: fn(&Node) -> bool) -> bool {
-        servers.iter().all(|&ix| self.node(ix).is_some_and(holds))
+    fn all_servers_match(&self, servers: &[ContainerIx], predicate: fn(&Node) -> bool) -> bool {
+        servers.iter().all(|&ix| self.node(ix).is_some_and(predicate))
     }
 }
 

@@ -14,8 +14,8 @@ impl World {
     /// The additional programs that run in container `ix`.
     pub(in crate::sim) fn inner_programs(&self, ix: ContainerIx) -> Vec<ContainerIx> {
         let all = self.spec.containers.iter().enumerate();
-        let beside = all.filter(|(_, own)| own.parent == Some(ix));
-        beside.map(|(n, _)| ContainerIx(n as u16)).collect()
+        let children = all.filter(|(_, container)| container.parent == Some(ix));
+        children.map(|(n, _)| ContainerIx(n as u16)).collect()
     }
 
     /// Starts the additional programs of a container that has just started.
@@ -49,8 +49,8 @@ impl World {
         let is_server = |ix: &ContainerIx| {
             matches!(self.spec.containers[usize::from(ix.0)].program, Program::Server(_))
         };
-        let inside: Vec<ContainerIx> =
+        let inner_servers: Vec<ContainerIx> =
             self.inner_programs(ix).into_iter().filter(is_server).collect();
-        is_serving(ix) || !inside.is_empty() && inside.into_iter().all(is_serving)
+        is_serving(ix) || !inner_servers.is_empty() && inner_servers.into_iter().all(is_serving)
     }
 }

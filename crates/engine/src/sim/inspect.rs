@@ -98,20 +98,20 @@ impl World {
     /// accepts writes, use [`World::slot_status`].
     pub fn is_up(&self, ix: ContainerIx) -> bool {
         let runtime = self.containers.get(usize::from(ix.0));
-        runtime.is_some_and(|own| own.is_up() || matches!(own.state, RuntimeState::Starting))
+        runtime.is_some_and(|it| it.is_up() || matches!(it.state, RuntimeState::Starting))
     }
     /// Whether a container runs without a network, because the container whose network it shares was stopped.
     pub fn has_lost_network(&self, ix: ContainerIx) -> bool {
-        let runs = self.containers.get(usize::from(ix.0)).is_some_and(|own| own.is_up());
-        runs && !self.is_connected(self.namespace_ref(Place::Container(ix)))
+        let is_running = self.containers.get(usize::from(ix.0)).is_some_and(|it| it.is_up());
+        is_running && !self.is_connected(self.namespace_ref(Place::Container(ix)))
     }
     /// The `myself` line of the `nodes.conf` that a stopped server left on disk, if there is one.
     /// For a running server, use [`World::node`].
     pub fn last_myself_line(&self, ix: ContainerIx) -> Option<NodeLine> {
         let server = self.server(ix)?;
         let conf = self.own_nodes_conf(server, self.disks.get(&server.disk)?.nodes_conf.clone())?;
-        let mine = conf.lines().find(|line| line.contains("myself"))?;
-        mine.parse().ok()
+        let myself = conf.lines().find(|line| line.contains("myself"))?;
+        myself.parse().ok()
     }
     /// The server in a container, even if it is paused.
     ///
@@ -172,7 +172,7 @@ impl World {
             .iter()
             .map(|packet| (self.describe(packet), packet.payload.message()))
             .collect();
-        all.arrange_by(|(note, _)| note.id);
+        all.arrange_by(|(info, _)| info.id);
         all
     }
     /// Turns the recording of packets for [`World::recent_packets`] on or off, and clears what was
@@ -210,14 +210,14 @@ impl World {
     /// How far a container's clock is ahead of [`World::now`], in microseconds. Negative if it is
     /// behind.
     pub fn clock_offset(&self, ix: ContainerIx) -> i64 {
-        let shows = self.clock(ix).0 as i64;
-        shows - self.now.0 as i64
+        let reading_us = self.clock(ix).0 as i64;
+        reading_us - self.now.0 as i64
     }
     /// The clients that have not ended. A shell script shows the state of the program that it is
     /// waiting for.
     pub fn clients(&self) -> impl Iterator<Item = ClientView<'_>> {
-        self.clients.all.iter().map(|(&id, own)| {
-            let client = self.clients.all.get(&self.clients.innermost(id)).unwrap_or(own);
+        self.clients.all.iter().map(|(&id, outer)| {
+            let client = self.clients.all.get(&self.clients.innermost(id)).unwrap_or(outer);
             let view = ClientView {
                 id,
                 place: client.place,

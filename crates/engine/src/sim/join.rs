@@ -33,29 +33,29 @@ impl World {
 
     /// Assigns the namespace's dynamic IP addresses. In Docker: `getAddress` (libnetwork's IPAM).
     fn assign_dynamic_addresses(&mut self, ix: ContainerIx, namespace: usize) {
-        let own = &self.spec.namespaces[namespace];
-        if own.dynamic_networks.is_empty() {
+        let declared = &self.spec.namespaces[namespace];
+        if declared.dynamic_networks.is_empty() {
             return;
         }
-        let mut addresses = own.addresses.clone();
-        for (net, ip) in addresses.iter_mut().filter(|(net, _)| own.dynamic_networks.contains(net))
+        let mut addresses = declared.addresses.clone();
+        for (net, ip) in addresses.iter_mut().filter(|(net, _)| declared.dynamic_networks.contains(net))
         {
             let Some(network) = self.spec.networks.get(usize::from(net.0)) else { continue };
             let taken = self.used_addresses_in(*net, namespace);
             if !self.runtime(ix).has_run() && !taken.contains(ip) {
                 continue;
             }
-            let all = (network.gateway.to_bits() + 1..).map(Ipv4Addr::from_bits);
+            let candidates = (network.gateway.to_bits() + 1..).map(Ipv4Addr::from_bits);
             // Gaps below a pinned address belong to containers that the transcript does not show.
             let is_gap = |it: &Ipv4Addr| {
                 self.pins.is_some() && *it < *ip && !self.network.address_index.contains_key(it)
             };
-            *ip = all
+            *ip = candidates
                 .take(taken.len() + 1)
                 .find(|it| !taken.contains(it) && !is_gap(it))
                 .unwrap_or(*ip);
         }
-        if addresses != own.addresses {
+        if addresses != declared.addresses {
             Arc::make_mut(&mut self.spec).namespaces[namespace].addresses = addresses;
         }
     }
@@ -63,12 +63,12 @@ impl World {
     /// The addresses of a network that others have, or will have once they start for the first time.
     fn used_addresses_in(&self, net: NetworkIx, namespace: usize) -> BTreeSet<Ipv4Addr> {
         let others = self.spec.namespaces.iter().enumerate().filter(|(ix, _)| *ix != namespace);
-        let holds = |(ix, own): &(usize, &Namespace)| {
+        let holds_addresses = |(ix, other): &(usize, &Namespace)| {
             self.network.namespaces[*ix].up
-                || own.owner.is_some_and(|owner| !self.runtime(owner).has_run())
+                || other.owner.is_some_and(|owner| !self.runtime(owner).has_run())
         };
-        let held = others.filter(holds).flat_map(|(_, own)| &own.addresses);
-        held.filter(|(of, _)| *of == net).map(|(_, ip)| *ip).gather()
+        let held = others.filter(holds_addresses).flat_map(|(_, other)| &other.addresses);
+        held.filter(|(network, _)| *network == net).map(|(_, ip)| *ip).gather()
     }
 
     /// Checks that no running namespace uses this namespace's addresses or published ports.
@@ -91,9 +91,9 @@ impl World {
 /// A port of the host that both publish.
 fn conflicting_port(one: &Namespace, other: &Namespace) -> Option<u16> {
     let clash = |a: &Publish, b: &Publish| {
-        let any = a.host_ip.is_unspecified() || b.host_ip.is_unspecified();
-        a.host_port == b.host_port && (any || a.host_ip == b.host_ip)
+        let has_wildcard = a.host_ip.is_unspecified() || b.host_ip.is_unspecified();
+        a.host_port == b.host_port && (has_wildcard || a.host_ip == b.host_ip)
     };
-    let taken = |a: &&Publish| other.published.iter().any(|b| clash(a, b));
-    one.published.iter().find(taken).map(|publish| publish.host_port)
+    let is_taken = |a: &&Publish| other.published.iter().any(|b| clash(a, b));
+    one.published.iter().find(is_taken).map(|publish| publish.host_port)
 }

@@ -2,7 +2,7 @@
 //!
 //! A pasted cluster should continue from the state in its text, not restart all its servers. A thousand nodes would
 //! open a million connections, each starting with gossip about a tenth of the cluster, which takes minutes and teaches
-//! nothing. So servers that share a `nodes.conf` ([`Spec::shared_nodes_conf`](slotlab_common::model::Spec::known)) start at the same
+//! nothing. So servers that share a `nodes.conf` (`Spec::shared_nodes_conf`) start at the same
 //! instant, with their links already established.
 //!
 //! The first server's event creates the connections of all. Each server then has its own event, which changes only its
@@ -39,6 +39,7 @@ pub(in crate::sim) struct LinkRestore {
 }
 
 impl LinkRestore {
+    /// The reserved ID of the connection that `from` opens to `to`.
     fn number(&self, from: ContainerIx, to: ContainerIx) -> ConnId {
         ConnId((self.first + u32::from(from.0) * self.count + u32::from(to.0)) << 1)
     }
@@ -77,13 +78,13 @@ impl World {
         if !is_up(&ix) {
             return;
         }
-        let up: Vec<ContainerIx> = self.container_ixs().filter(is_up).collect();
-        let mut restore = self.link_restore.take().unwrap_or_else(|| self.connect_all(&up));
-        let mut pairs = Vec::with_capacity(up.len());
-        for other in up.into_iter().filter(|other| *other != ix) {
+        let running: Vec<ContainerIx> = self.container_ixs().filter(is_up).collect();
+        let mut restore = self.link_restore.take().unwrap_or_else(|| self.connect_all(&running));
+        let mut pairs = Vec::with_capacity(running.len());
+        for other in running.into_iter().filter(|other| *other != ix) {
             let (out, back) = (restore.number(ix, other), restore.number(other, ix));
-            let known = self.connections.get(out).is_some() || self.connections.get(back).is_some();
-            if !known {
+            let exists = self.connections.get(out).is_some() || self.connections.get(back).is_some();
+            if !exists {
                 for (from, to, conn) in [(ix, other, out), (other, ix, back)] {
                     if let Some(connection) = self.restored_connection(from, to, conn) {
                         self.connections.insert(conn, connection);
@@ -91,9 +92,9 @@ impl World {
                 }
             }
             pairs.extend(self.pair(other, out, back));
-            if !known && restore.done.contains(&other) {
-                let theirs = self.pair(ix, back, out);
-                self.take_links(other, theirs);
+            if !exists && restore.done.contains(&other) {
+                let peer_links = self.pair(ix, back, out);
+                self.take_links(other, peer_links);
             }
         }
         self.take_links(ix, pairs);
@@ -108,11 +109,11 @@ impl World {
         self.connections.next += count * count;
         let restore = LinkRestore { first, count, done: BTreeSet::new() };
         for &from in up {
-            let opened = |&to: &ContainerIx| {
+            let connect_to = |&to: &ContainerIx| {
                 let conn = restore.number(from, to);
                 Some((conn, self.restored_connection(from, to, conn)?))
             };
-            let row: Vec<_> = up.iter().filter(|to| **to != from).filter_map(opened).collect();
+            let row: Vec<_> = up.iter().filter(|to| **to != from).filter_map(connect_to).collect();
             self.connections.insert_all(&row);
         }
         restore
@@ -127,9 +128,9 @@ impl World {
     ) -> Option<Connection> {
         let ends = [from, to].map(|ix| EndpointOwner::Process(self.pid(ix)));
         let peer = self.runtime(to).node_id;
-        let at = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
-        let first = Pid { ix: from, incarnation: 1 };
-        let dial = at.and_then(|at| self.build_dial(first, conn, &at, Port::Bus));
+        let address = peer.and_then(|peer| self.node(from)?.cluster().bus_address(&peer));
+        let opener = Pid { ix: from, incarnation: 1 };
+        let dial = address.and_then(|address| self.build_dial(opener, conn, &address, Port::Bus));
         let Some((connection, None)) = dial.map(|dial| self.plan_connection(&dial)) else {
             return None;
         };
@@ -138,17 +139,18 @@ impl World {
         listens.then_some(Connection { ends, phase: Phase::Open, ..connection })
     }
 
-    /// Collects a server's links with the peer `with`. `out` is the connection that the server opened, `back` the one
+    /// Collects a server's links with the peer `peer_ix`. `out` is the connection that the server opened, `back` the one
     /// that the peer opened.
-    fn pair(&self, with: ContainerIx, out: ConnId, back: ConnId) -> Option<Pair> {
-        let ends = |own: &Connection| [own.peer_addr, own.acceptor_addr].map(SocketAddr::V4);
+    fn pair(&self, peer_ix: ContainerIx, out: ConnId, back: ConnId) -> Option<Pair> {
+        let ends = |connection: &Connection| [connection.peer_addr, connection.acceptor_addr].map(SocketAddr::V4);
         Some(Pair {
-            peer: self.runtime(with).node_id?,
+            peer: self.runtime(peer_ix).node_id?,
             outbound: self.connections.get(out).map(|_| out),
-            inbound: self.connections.get(back).map(|own| (back.other(), ends(own))),
+            inbound: self.connections.get(back).map(|connection| (back.other(), ends(connection))),
         })
     }
 
+    /// Gives the server `ix` the established links in `pairs`.
     fn take_links(&mut self, ix: ContainerIx, pairs: impl IntoIterator<Item = Pair>) {
         let (now, pid) = (self.clock(ix), self.pid(ix));
         if let Some((process, outbox)) = self.with_outbox(pid) {

@@ -8,20 +8,20 @@ use super::ids::EntryId;
 use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::NodeId;
 
-/// Finds the earlier entry in `log` that explains the entry `of`, if there is one.
+/// Finds the earlier entry in `log` that explains the entry `effect`, if there is one.
 ///
 /// For a step of failure detection or failover, this is the previous step: a promotion leads back
 /// to the election that was won, for example. Otherwise it is [`Entry::caused_by`].
 ///
-/// `log` must be ordered by ID. `who_is` maps a node ID to its container, as
+/// `log` must be ordered by ID. `source_of` maps a node ID to its container, as
 /// `&|id| world.container_of_any_id(id).map(EntrySource::Container)` does.
 pub fn find_cause<'a>(
     log: &'a [Entry],
-    of: &Entry,
-    who_is: &dyn Fn(NodeId) -> Option<EntrySource>,
+    effect: &Entry,
+    source_of: &dyn Fn(NodeId) -> Option<EntrySource>,
 ) -> Option<&'a Entry> {
-    let before = &log[..log.partition_point(|entry| entry.id < of.id)];
-    deciding_entry(before, of, who_is).or_else(|| find(before, of.caused_by()?))
+    let earlier = &log[..log.partition_point(|entry| entry.id < effect.id)];
+    deciding_entry(earlier, effect, source_of).or_else(|| find(earlier, effect.caused_by()?))
 }
 
 fn find(log: &[Entry], id: EntryId) -> Option<&Entry> {
@@ -29,28 +29,28 @@ fn find(log: &[Entry], id: EntryId) -> Option<&Entry> {
     log.get(at)
 }
 
-/// For a failure detection or failover fact, finds the entry of the preceding step.
+/// For a failure detection or failover event, finds the entry of the preceding step.
 fn deciding_entry<'a>(
-    before: &'a [Entry],
-    of: &Entry,
-    who_is: &dyn Fn(NodeId) -> Option<EntrySource>,
+    earlier: &'a [Entry],
+    effect: &Entry,
+    source_of: &dyn Fn(NodeId) -> Option<EntrySource>,
 ) -> Option<&'a Entry> {
-    let latest = |who: EntrySource, pick: &dyn Fn(&ServerEvent) -> bool| {
-        before
+    let latest = |source: EntrySource, predicate: &dyn Fn(&ServerEvent) -> bool| {
+        earlier
             .iter()
             .rev()
-            .find(|entry| entry.source == who && entry.server_event().is_some_and(pick))
+            .find(|entry| entry.source == source && entry.server_event().is_some_and(predicate))
     };
-    match of.server_event()? {
-        ServerEvent::ElectionStarted { .. } => latest(of.source, &|fact| {
+    match effect.server_event()? {
+        ServerEvent::ElectionStarted { .. } => latest(effect.source, &|event| {
             matches!(
-                fact,
+                event,
                 ServerEvent::ElectionScheduled { .. } | ServerEvent::ManualRequested { .. }
             )
         }),
-        ServerEvent::ElectionScheduled { .. } => latest(of.source, &|fact| {
+        ServerEvent::ElectionScheduled { .. } => latest(effect.source, &|event| {
             matches!(
-                fact,
+                event,
                 ServerEvent::Fail { .. }
                     | ServerEvent::FailReceived { .. }
                     | ServerEvent::ManualCaughtUp
@@ -59,27 +59,27 @@ fn deciding_entry<'a>(
         ServerEvent::Fail { peer, .. } => {
             let peer = *peer;
             latest(
-                of.source,
-                &|fact| matches!(fact, ServerEvent::FailureReported { peer: other, .. } if *other == peer),
+                effect.source,
+                &|event| matches!(event, ServerEvent::FailureReported { peer: other, .. } if *other == peer),
             )
         }
         ServerEvent::FailureReported { peer, by } => {
             let peer = *peer;
             latest(
-                who_is(*by)?,
-                &|fact| matches!(fact, ServerEvent::Pfail { peer: other } if *other == peer),
+                source_of(*by)?,
+                &|event| matches!(event, ServerEvent::Pfail { peer: other } if *other == peer),
             )
         }
-        ServerEvent::Pfail { peer } => last_disruption(before, who_is(*peer)?),
+        ServerEvent::Pfail { peer } => last_disruption(earlier, source_of(*peer)?),
         ServerEvent::Promoted { .. } => {
-            latest(of.source, &|fact| matches!(fact, ServerEvent::ElectionWon { .. }))
+            latest(effect.source, &|event| matches!(event, ServerEvent::ElectionWon { .. }))
         }
         ServerEvent::ElectionWon { .. } => {
-            latest(of.source, &|fact| matches!(fact, ServerEvent::VoteReceived { .. }))
+            latest(effect.source, &|event| matches!(event, ServerEvent::VoteReceived { .. }))
         }
-        ServerEvent::StateFail { .. } => latest(of.source, &|fact| {
+        ServerEvent::StateFail { .. } => latest(effect.source, &|event| {
             matches!(
-                fact,
+                event,
                 ServerEvent::Fail { .. }
                     | ServerEvent::FailReceived { .. }
                     | ServerEvent::Pfail { .. }
@@ -89,11 +89,11 @@ fn deciding_entry<'a>(
     }
 }
 
-/// The latest lifecycle event of `whom`, or the latest added network rule, whichever is more recent.
-fn last_disruption(before: &[Entry], whom: EntrySource) -> Option<&Entry> {
+/// The latest lifecycle event of `source`, or the latest added network rule, whichever is more recent.
+fn last_disruption(earlier: &[Entry], source: EntrySource) -> Option<&Entry> {
     use slotlab_common::model::action::Action;
-    before.iter().rev().find(|entry| match &entry.kind {
-        EntryKind::Container(_) => entry.source == whom,
+    earlier.iter().rev().find(|entry| match &entry.kind {
+        EntryKind::Container(_) => entry.source == source,
         EntryKind::Action(Action::Rule(_)) => true,
         _ => false,
     })

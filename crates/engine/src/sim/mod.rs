@@ -111,7 +111,7 @@ use std::sync::Arc;
 /// | Inject a fault or start a client | [`apply`](Self::apply) |
 /// | Send Redis commands | [`open`](Self::open), then [`call`](Self::call) or [`send`](Self::send) |
 /// | Look at a server | [`find`](Self::find), [`state`](Self::state), [`node`](Self::node) |
-/// | See which slots accept writes | [`service`](Self::service) |
+/// | See which slots accept writes | [`availability`](Self::availability) |
 /// | Find lost writes | [`history`](Self::history), [`survival`](Self::survival) |
 ///
 /// A world does not keep its log. Where a method takes a [`Log`], pass a `&mut Vec<Entry>` to
@@ -125,11 +125,11 @@ use std::sync::Arc;
 /// |---|---|---|
 /// | [`is_ok_for`](Self::is_ok_for) | Those given | Each is running and has `cluster_state:ok` |
 /// | [`has_formed`](Self::has_formed) | Those given | `is_ok_for`, and each owns slots or is a replica |
-/// | [`is_whole`](Self::is_whole) | Those given | `has_formed`, and each replica's link to its master is up |
+/// | [`is_fully_synced`](Self::is_fully_synced) | Those given | `has_formed`, and each replica's link is up |
 /// | [`is_settled`](Self::is_settled) | All running | Each has `cluster_state:ok`, each replica's link is up, and all agree on the topology |
 ///
 /// All four read the servers' own views, and a paused server counts with its last view. They can
-/// therefore stay true after a fault until a server detects it, whereas [`service`](Self::service)
+/// therefore stay true after a fault until a server detects it, whereas [`availability`](Self::availability)
 /// changes at once.
 #[derive(Clone, Debug)]
 pub struct World {
@@ -279,6 +279,7 @@ impl World {
             }
         }
     }
+    /// Stores `key`, with itself as the value, directly in a running server's keyspace.
     pub(crate) fn insert_probe(&mut self, ix: ContainerIx, key: &bytes::Bytes) {
         if let Some(process) = self.process_mut(self.pid(ix)) {
             let value = slotlab_keyspace::Value::Text(key.clone().into());
@@ -342,7 +343,7 @@ impl World {
             Event::Create { ix } => self.create(ix, log),
             Event::Start(pid) => self.start_due(pid, log),
             Event::Started(pid) => self.container_started(pid, log),
-            Event::Retransmit { to, attempt: round } => self.retransmit(to, round, log),
+            Event::Retransmit { to, attempt } => self.retransmit(to, attempt, log),
             Event::Acknowledged { to } => self.uncork(to, log),
             Event::SendBufferSpace { to } => self.check_send_space(to, log),
             Event::Unreachable { conn } => self.unreachable(conn, log),

@@ -35,7 +35,7 @@ impl World {
     pub(in crate::sim) fn try_cork(
         &mut self,
         to: ConnId,
-        waiting: (PacketId, &Payload, Option<EntryId>),
+        packet: (PacketId, &Payload, Option<EntryId>),
     ) -> bool {
         let now = self.now;
         if !self.connections.get(to).is_some_and(|connection| connection.is_nagled(to)) {
@@ -49,12 +49,12 @@ impl World {
             return false;
         }
         if self.connections.received_count(to) < QUICK_ACK_PACKETS
-            || !matches!(waiting.1, Payload::Bus(_))
+            || !matches!(packet.1, Payload::Bus(_))
         {
             return false;
         }
         self.network.timings.of(to, now).corked = true;
-        let (id, payload, because) = waiting;
+        let (id, payload, because) = packet;
         self.network.corked.entry(to).or_default().push_back((id, payload.clone(), because));
         if !corked {
             let slack = self.network.rng.below(TIMER_SLACK_US);
@@ -98,10 +98,10 @@ impl World {
 
     /// Sends the packets that Nagle's algorithm held back, as one segment.
     pub(in crate::sim) fn uncork(&mut self, to: ConnId, log: &mut dyn Log) {
-        let Some(waiting) = self.network.corked.remove(&to) else { return };
+        let Some(held_back) = self.network.corked.remove(&to) else { return };
         let timing = self.network.timings.of(to, self.now);
         (timing.corked, timing.is_unanswered) = (false, false);
-        for (id, payload, because) in waiting {
+        for (id, payload, because) in held_back {
             self.route_packet(to, id, payload, because, log);
         }
     }

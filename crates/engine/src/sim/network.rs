@@ -85,7 +85,7 @@ impl NetworkState {
     pub(in crate::sim) fn namespace(&self, ix: NamespaceIx) -> NamespaceState {
         self.namespaces[usize::from(ix.0)]
     }
-    /// The verdict of the first rule that matches a packet.
+    /// The effect of the first rule that matches a packet.
     pub(in crate::sim) fn verdict(&self, from: Place, to: Place, port: Port) -> RuleEffect {
         let matching = |rule: &&Rule| rule.matches(from, to, port);
         self.rules.iter().find(matching).map_or(RuleEffect::Pass, |rule| rule.verdict)
@@ -99,22 +99,22 @@ impl NetworkState {
     pub(in crate::sim) fn draw_losses(&mut self, per_mille: u16) -> u64 {
         /// Caps the delay. A year is effectively never, and sums of such delays do not overflow.
         const YEAR_US: u64 = 365 * 86_400 * 1_000_000;
-        let mut wait = 0;
+        let mut delay_us = 0;
         let mut timeout = FIRST_RETRANSMISSION_US;
         while self.rng.below(1000) < u64::from(per_mille.min(990)) {
-            wait = (wait + timeout).min(YEAR_US);
+            delay_us = (delay_us + timeout).min(YEAR_US);
             timeout = (timeout * 2).min(YEAR_US);
         }
-        wait
+        delay_us
     }
     /// Records a delivered or dropped packet, if packet watching is on.
-    pub(in crate::sim) fn record_packet(&mut self, note: &PacketInfo) {
+    pub(in crate::sim) fn record_packet(&mut self, info: &PacketInfo) {
         const KEPT: usize = 256;
-        if let Some(arrived) = &mut self.recent_packets {
-            if arrived.len() == KEPT {
-                arrived.pop_front();
+        if let Some(recent) = &mut self.recent_packets {
+            if recent.len() == KEPT {
+                recent.pop_front();
             }
-            arrived.push_back(note.clone());
+            recent.push_back(info.clone());
         }
     }
 }

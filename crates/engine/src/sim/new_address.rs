@@ -122,10 +122,10 @@ impl World {
     /// Whether a server announces a name, or an address that is not its own, which a move does not change.
     pub(crate) fn announces_fixed_address(&self, ix: ContainerIx) -> bool {
         let Some(config) = self.server(ix).map(|server| &server.config) else { return false };
-        let home = self.spec.containers[usize::from(ix.0)].namespace;
+        let namespace_ix = self.spec.containers[usize::from(ix.0)].namespace;
         let is_own = |ip: Ipv4Addr| {
             let mut holders = self.network.address_index.get(&ip).into_iter().flatten();
-            ip.is_loopback() || config.bind.contains(&ip.into()) || holders.any(|it| it.1 == home)
+            ip.is_loopback() || config.bind.contains(&ip.into()) || holders.any(|it| it.1 == namespace_ix)
         };
         config.announce_ip.as_ref().is_some_and(|text| !text.parse().is_ok_and(is_own))
     }
@@ -156,19 +156,19 @@ impl World {
     fn address_method(&self, ix: ContainerIx) -> Result<Method, Refusal> {
         let config = &self.server(ix).ok_or(Refusal::AddressUnavailable(ix))?.config;
         let container = |ix: ContainerIx| &self.spec.containers[usize::from(ix.0)];
-        let (home, owner) = (container(ix).namespace, self.namespace_owner(ix));
+        let (namespace_ix, owner) = (container(ix).namespace, self.namespace_owner(ix));
         let outer = container(ix).parent;
         if matches!(self.runtime(ix).state, RuntimeState::Absent)
-            || owner != Some(ix) && !self.network.namespace(home).up
+            || owner != Some(ix) && !self.network.namespace(namespace_ix).up
             || outer.is_some_and(|outer| !self.is_up(outer))
         {
             return Err(Refusal::AddressUnavailable(ix));
         }
         let servers = self.spec.servers().map(|(other, _)| other);
         let sharers: Vec<ContainerIx> =
-            servers.filter(|other| *other != ix && container(*other).namespace == home).collect();
+            servers.filter(|other| *other != ix && container(*other).namespace == namespace_ix).collect();
         let addresses =
-            self.spec.namespaces.get(usize::from(home.0)).map_or(&[][..], |it| &it.addresses);
+            self.spec.namespaces.get(usize::from(namespace_ix.0)).map_or(&[][..], |it| &it.addresses);
         if sharers.is_empty() && !addresses.is_empty() {
             return Ok(Method::Renumber);
         }
@@ -177,16 +177,16 @@ impl World {
         }
         let configured =
             config.announce_ip.clone().or(config.bind_source_addr.map(|ip| ip.to_string()));
-        let known = configured
+        let known_address = configured
             .or_else(|| [ix].iter().chain(&sharers).find_map(|ix| self.self_address(*ix)));
-        let ip = known
+        let ip = known_address
             .map_or(Ok(Ipv4Addr::LOCALHOST), |text| text.parse())
             .map_err(|_| Refusal::AddressShared(ix))?;
         if ip.is_loopback() || self.spec.is_host_only() && config.bind.contains(&ip.into()) {
             Ok(Method::Rebind(ip))
         } else if owner != Some(ix)
             && outer.is_none()
-            && addresses.iter().any(|(_, own)| *own == ip)
+            && addresses.iter().any(|(_, assigned)| *assigned == ip)
         {
             Ok(Method::Split)
         } else {
@@ -227,8 +227,8 @@ impl World {
             spec.networks.iter().map(|it| it.gateway).chain(spec.host_addresses.iter().copied());
         let former = self.address_changes.values().flatten().map(|change| change.old);
         let of_servers = spec.servers().flat_map(|(ix, server)| {
-            let believed = self.self_address(ix).and_then(|ip| ip.parse().ok());
-            server.config.bind.iter().copied().chain(server.config.bind_source_addr).chain(believed)
+            let self_ip = self.self_address(ix).and_then(|ip| ip.parse().ok());
+            server.config.bind.iter().copied().chain(server.config.bind_source_addr).chain(self_ip)
         });
         attached.chain(of_host).chain(former).map(IpAddr::V4).chain(of_servers).gather()
     }
@@ -255,11 +255,11 @@ fn move_server(
     if let Method::Rebind(old) = method {
         changes.push(AddressChange { namespace, old, new: take_address(old, 8, used)? });
     } else {
-        let home = if method == Method::Split { split_namespace(spec, ix)? } else { namespace };
-        let home = &mut spec.namespaces[usize::from(home.0)];
+        let target = if method == Method::Split { split_namespace(spec, ix)? } else { namespace };
+        let target = &mut spec.namespaces[usize::from(target.0)];
         // Docker would hand out the old address again.
-        home.dynamic_networks.clear();
-        for (network, ip) in &mut home.addresses {
+        target.dynamic_networks.clear();
+        for (network, ip) in &mut target.addresses {
             let new = take_address(*ip, spec.networks[usize::from(network.0)].prefix, used)?;
             changes.push(AddressChange { namespace, old: std::mem::replace(ip, new), new });
         }
@@ -279,25 +279,25 @@ fn take_address(old: Ipv4Addr, prefix: u8, used: &mut BTreeSet<IpAddr>) -> Optio
 
 /// Moves a server, with its published ports, to a copy of the namespace that it shares.
 fn split_namespace(spec: &mut Spec, ix: ContainerIx) -> Option<NamespaceIx> {
-    let own = spec.container(ix)?.clone();
-    let Program::Server(server) = &own.program else { return None };
+    let moved = spec.container(ix)?.clone();
+    let Program::Server(server) = &moved.program else { return None };
     let ports = [server.config.port, server.config.bus_port()];
-    let shared = &mut spec.namespaces[usize::from(own.namespace.0)];
+    let shared = &mut spec.namespaces[usize::from(moved.namespace.0)];
     let published =
         shared.published.extract_if(.., |it| ports.contains(&it.container_port)).collect();
-    let names = vec![own.service, own.name];
+    let names = vec![moved.service, moved.name];
     shared.names.retain(|name| !names.contains(name));
     let namespace = Namespace { owner: Some(ix), published, names, ..shared.clone() };
     // If no namespace is the host's, the index after the last one stands for it.
     if spec.namespaces.iter().all(|it| it.owner.is_some()) {
         spec.namespaces.push(Namespace::host());
     }
-    let home = NamespaceIx(u16::try_from(spec.namespaces.len()).ok()?);
+    let new_ix = NamespaceIx(u16::try_from(spec.namespaces.len()).ok()?);
     spec.namespaces.push(namespace);
     for (other, container) in (0..).map(ContainerIx).zip(&mut spec.containers) {
         if other == ix || container.parent == Some(ix) {
-            container.namespace = home;
+            container.namespace = new_ix;
         }
     }
-    Some(home)
+    Some(new_ix)
 }

@@ -98,14 +98,14 @@ impl PacketsInFlight {
     pub(in crate::sim) fn sent(&self) -> u64 {
         self.sent
     }
-    /// Stores a packet whose first arrival event has the sequence number `turn`. Returns its slot.
+    /// Stores a packet whose first arrival event has the sequence number `seq`. Returns its slot.
     #[inline(always)]
-    pub(in crate::sim) fn insert(&mut self, packet: Packet, turn: u64) -> u32 {
+    pub(in crate::sim) fn insert(&mut self, packet: Packet, seq: u64) -> u32 {
         let slot = self.free.pop().unwrap_or_else(|| self.grow());
-        let (since, place) = &mut self.slots[slot as usize];
-        *since = turn;
+        let (first_seq, stored) = &mut self.slots[slot as usize];
+        *first_seq = seq;
         // The slot was empty. Forgetting the old `None` avoids running drop code for every packet.
-        std::mem::forget(place.replace(packet));
+        std::mem::forget(stored.replace(packet));
         slot
     }
     #[cold]
@@ -117,11 +117,11 @@ impl PacketsInFlight {
     pub(in crate::sim) fn get(&self, slot: u32) -> Option<&Packet> {
         self.slots.get(slot as usize)?.1.as_ref()
     }
-    /// The packet at `slot`, unless the event with the sequence number `turn` was meant for an earlier one.
+    /// The packet at `slot`, unless the event with the sequence number `seq` was meant for an earlier one.
     #[inline]
-    pub(in crate::sim) fn get_for_event(&self, slot: u32, turn: u64) -> Option<&Packet> {
-        let (since, packet) = self.slots.get(slot as usize)?;
-        packet.as_ref().filter(|_| *since <= turn)
+    pub(in crate::sim) fn get_for_event(&self, slot: u32, seq: u64) -> Option<&Packet> {
+        let (first_seq, packet) = self.slots.get(slot as usize)?;
+        packet.as_ref().filter(|_| *first_seq <= seq)
     }
     /// Takes the packet at `slot`.
     #[inline(always)]

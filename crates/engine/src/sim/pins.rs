@@ -23,8 +23,8 @@ impl World {
         ix: ContainerIx,
         server: &Server,
     ) -> NodePins {
-        let own = pins.ids.iter().filter(|(name, _)| name.matches(&self.spec, ix));
-        let events: Vec<IdEvent> = own.map(|it| it.1).collect();
+        let matching = pins.ids.iter().filter(|(name, _)| name.matches(&self.spec, ix));
+        let events: Vec<IdEvent> = matching.map(|it| it.1).collect();
         let mut periods =
             events.split(|it| *it == IdEvent::Reset).skip(self.runtime(ix).hard_resets);
         let is_unused = |id: &NodeId| self.container_of_any_id(*id).is_none();
@@ -33,7 +33,7 @@ impl World {
         let current = periods.next().unwrap_or_default();
         // Reuse the ID if an earlier process took it, provided that the transcript does not show that process and no
         // node remembers it.
-        let repeated = self.node_id(ix).filter(|id| {
+        let reused_id = self.node_id(ix).filter(|id| {
             current.contains(&IdEvent::ShownAfterRemoval(*id))
                 && self.nodes().all(|(_, node)| node.cluster().find(id).is_none())
         });
@@ -45,9 +45,9 @@ impl World {
         };
         let is_never_shown = self.node_id(ix).is_none()
             && current.iter().take_while(|it| it.id().is_none()).any(loses_id);
-        let is_open = server.config.cluster_enabled && !has_create_output && !is_never_shown;
+        let may_pin_id = server.config.cluster_enabled && !has_create_output && !is_never_shown;
         NodePins {
-            id: first_unused(current).or(repeated).filter(|_| is_open),
+            id: first_unused(current).or(reused_id).filter(|_| may_pin_id),
             reset_ids: periods.map(first_unused).collect(),
             masters: pins.masters.clone(),
         }

@@ -39,20 +39,20 @@ impl World {
 
     /// The given containers and all that share a network namespace with them, in index order. These
     /// are the containers that [`Action::LosePower`](super::Action::LosePower) stops.
-    pub fn with_namespace_peers(&self, all: &[ContainerIx]) -> Vec<ContainerIx> {
-        let home = |ix: ContainerIx| self.spec.container(ix).map(|own| own.namespace);
-        let homes: Vec<_> = all.iter().filter_map(|&ix| home(ix)).collect();
-        let there = |ix: &ContainerIx| home(*ix).is_some_and(|home| homes.contains(&home));
-        self.container_ixs().filter(there).collect()
+    pub fn with_namespace_peers(&self, containers: &[ContainerIx]) -> Vec<ContainerIx> {
+        let home = |ix: ContainerIx| self.spec.container(ix).map(|it| it.namespace);
+        let namespaces: Vec<_> = containers.iter().filter_map(|&ix| home(ix)).collect();
+        let is_peer = |ix: &ContainerIx| home(*ix).is_some_and(|home| namespaces.contains(&home));
+        self.container_ixs().filter(is_peer).collect()
     }
 
     pub(in crate::sim) fn lose_power(
         &mut self,
-        all: &[ContainerIx],
+        containers: &[ContainerIx],
         because: EntryId,
         log: &mut dyn Log,
     ) {
-        let machine = self.with_namespace_peers(all);
+        let machine = self.with_namespace_peers(containers);
         for &ix in &machine {
             self.power_off(ix, because, log);
         }
@@ -78,9 +78,9 @@ impl World {
             return;
         }
         runtime.lost_power = true;
-        let before =
+        let old_state =
             std::mem::replace(&mut runtime.state, RuntimeState::Exited(POWER_LOSS_EXIT_CODE));
-        if let (RuntimeState::Serving(process), Some(server)) = (&before, self.server(ix)) {
+        if let (RuntimeState::Serving(process), Some(server)) = (&old_state, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());
             self.preserve_claim(ix, process);
@@ -93,26 +93,26 @@ impl World {
     fn cut_connections(&mut self, ix: ContainerIx, machine: &[ContainerIx]) {
         for conn in self.endpoints_of(ix) {
             let Some(connection) = self.connections.get_mut(conn) else { continue };
-            let ours = side(conn);
-            let dies_too = match connection.ends[1 - ours] {
+            let own_side = side(conn);
+            let is_peer_gone = match connection.ends[1 - own_side] {
                 EndpointOwner::Unowned => true,
                 EndpointOwner::Process(pid) => machine.contains(&pid.ix),
                 EndpointOwner::Client(_) => {
-                    machine.iter().any(|&ix| connection.places[1 - ours] == Place::Container(ix))
+                    machine.iter().any(|&ix| connection.places[1 - own_side] == Place::Container(ix))
                 }
             };
-            if dies_too {
+            if is_peer_gone {
                 self.remove_connection(conn);
             } else {
                 connection.crosses_namespaces = true;
-                connection.namespaces[ours].generation = DISCONNECTED_GENERATION;
+                connection.namespaces[own_side].generation = DISCONNECTED_GENERATION;
             }
         }
     }
 
     fn endpoints_of(&self, ix: ContainerIx) -> Vec<ConnId> {
-        let mine = |end| matches!(end, EndpointOwner::Process(pid) if pid.ix == ix);
-        self.connections.ends(mine)
+        let is_owned = |end| matches!(end, EndpointOwner::Process(pid) if pid.ix == ix);
+        self.connections.ends(is_owned)
     }
 
     /// After a power loss, marks a restarted container's old endpoints as closed, so that packets to them get a reset.

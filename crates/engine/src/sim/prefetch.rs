@@ -48,7 +48,7 @@ impl World {
         let (mut ends, mut rows) = ([None; BATCH_SIZE], [None; BATCH_SIZE]);
         for (effect, end) in effects.iter().zip(&mut ends) {
             if let Effect::SendBus { conn, .. } = effect {
-                *end = self.connections.get(*conn).map(|own| &own.ends[side(conn.other())]);
+                *end = self.connections.get(*conn).map(|it| &it.ends[side(conn.other())]);
             }
         }
         for end in ends[..effects.len()].iter().flatten() {

@@ -114,8 +114,8 @@ impl World {
                         self.end_with_reset(conn);
                     }
                     // Before closing, send all the data that the process wrote in this step.
-                    let begun = self.take_forwarded_count(conn.other());
-                    for payload in self.take_refused(conn.other()).into_iter().skip(begun) {
+                    let forwarded = self.take_forwarded_count(conn.other());
+                    for payload in self.take_refused(conn.other()).into_iter().skip(forwarded) {
                         self.transmit(conn.other(), payload, because, log);
                     }
                     self.close(conn, because, log);
@@ -176,8 +176,8 @@ impl World {
     fn accepts_client_write(&mut self, to: ConnId, payload: &Payload) -> bool {
         match payload.kind() {
             PacketKind::Reply | PacketKind::Stream => {
-                let outside = self.connections.get(to).is_some_and(|c| c.is_external);
-                if outside {
+                let is_external = self.connections.get(to).is_some_and(|c| c.is_external);
+                if is_external {
                     self.accepts_external_reply(to, payload)
                 } else {
                     self.accepts_write(to, payload)
@@ -194,6 +194,6 @@ impl World {
     /// The connection with this end, if the process still holds it.
     #[inline(always)]
     fn connection_of(&self, pid: Pid, conn: ConnId) -> Option<&Connection> {
-        self.connections.get(conn).filter(|own| own.ends[side(conn)] == EndpointOwner::Process(pid))
+        self.connections.get(conn).filter(|it| it.ends[side(conn)] == EndpointOwner::Process(pid))
     }
 }

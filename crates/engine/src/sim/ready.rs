@@ -49,11 +49,11 @@ impl World {
         config: &Config,
         seed: Seed,
     ) -> World {
-        let share = |n: u16| u32::from(Slot::COUNT) * u32::from(n) / u32::from(masters);
-        let ranges: Vec<_> = (0..masters).map(|n| (share(n), share(n + 1) - 1)).collect();
+        let first_slot_of = |n: u16| u32::from(Slot::COUNT) * u32::from(n) / u32::from(masters);
+        let ranges: Vec<_> = (0..masters).map(|n| (first_slot_of(n), first_slot_of(n + 1) - 1)).collect();
         let count = masters + replicas;
-        let at: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
-        let mut spec = Spec::loopback(start, config, &at);
+        let addresses: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
+        let mut spec = Spec::loopback(start, config, &addresses);
         let mut rng = Rng::new(seed, IDS_STREAM);
         let ids: Vec<NodeId> = (0..count).map(|_| NodeId::random(&mut rng)).collect();
         for (n, container) in spec.containers.iter_mut().enumerate() {
@@ -72,14 +72,15 @@ impl World {
         }
         for (n, container) in spec.containers.iter_mut().enumerate() {
             let Program::Server(server) = &mut container.program else { continue };
-            let mut known = lines.clone();
-            known[n].flags = known[n].flags.with(Flags::MYSELF);
-            server.nodes_conf = Some(conf(known));
+            let mut own_view = lines.clone();
+            own_view[n].flags = own_view[n].flags.with(Flags::MYSELF);
+            server.nodes_conf = Some(conf(own_view));
         }
         World::new(&spec, seed)
     }
 }
 
+/// The `nodes.conf` line of server `n`. The first `ranges.len()` servers are the masters.
 fn line(ids: &[NodeId], ranges: &[(u32, u32)], first_port: u16, n: u16) -> NodeLine {
     let masters = ranges.len() as u16;
     let is_master = n < masters;

@@ -48,7 +48,7 @@ impl World {
         self.runtime_mut(ix).reset();
         // If only the server process was killed, the container's network may still be up.
         let namespace = usize::from(self.spec.containers[usize::from(ix.0)].namespace.0);
-        if self.network.namespaces.get(namespace).is_some_and(|own| own.up) {
+        if self.network.namespaces.get(namespace).is_some_and(|it| it.up) {
             self.tear_down_namespace(ix, because, log);
         }
         for program in self.inner_programs(ix).into_iter().chain([ix]) {
@@ -59,9 +59,9 @@ impl World {
     }
 
     fn lose_own_files(&mut self, ix: ContainerIx, volumes: bool) {
-        let own = &self.spec.containers[usize::from(ix.0)];
-        let goes = own.has_own_disk() || volumes && own.volume().is_some();
-        if let Some(disk) = self.server(ix).map(|server| server.disk.clone()).filter(|_| goes) {
+        let container = &self.spec.containers[usize::from(ix.0)];
+        let is_deleted = container.has_own_disk() || volumes && container.volume().is_some();
+        if let Some(disk) = self.server(ix).map(|server| server.disk.clone()).filter(|_| is_deleted) {
             self.disks.remove(&disk);
             self.runtime_mut(ix).has_lost_id = true;
         }
@@ -69,22 +69,22 @@ impl World {
 
     /// Once no container is left, drops the slot claims of the servers whose files were deleted.
     fn drop_stopped_claims(&mut self) {
-        if self.containers.iter().any(|own| !matches!(own.state, RuntimeState::Absent)) {
+        if self.containers.iter().any(|it| !matches!(it.state, RuntimeState::Absent)) {
             return;
         }
-        let gone = |ix: ContainerIx| {
+        let has_no_files = |ix: ContainerIx| {
             self.server(ix).is_none_or(|server| !self.disks.contains_key(&server.disk))
         };
-        let left = self.stopped_claims.iter().filter(|(_, (ix, _))| !gone(*ix));
-        let left = left.map(|(id, claim)| (*id, claim.clone())).gather();
+        let remaining = self.stopped_claims.iter().filter(|(_, (ix, _))| !has_no_files(*ix));
+        let remaining = remaining.map(|(id, claim)| (*id, claim.clone())).gather();
         // Node IDs pinned from an article apply again when its project starts from scratch.
         let restores_ids =
-            CreatePins::of(&self.spec).is_pinned() && self.spec.servers().all(|(ix, _)| gone(ix));
+            CreatePins::of(&self.spec).is_pinned() && self.spec.servers().all(|(ix, _)| has_no_files(ix));
         if restores_ids {
             let servers: Vec<_> = self.spec.servers().map(|(ix, _)| ix).collect();
             servers.into_iter().for_each(|ix| self.runtime_mut(ix).has_lost_id = false);
         }
-        self.stopped_claims = Arc::new(left);
+        self.stopped_claims = Arc::new(remaining);
         self.availability_revision += 1;
     }
 
@@ -95,7 +95,7 @@ impl World {
 
     /// Schedules a container's creation. It then starts once its dependencies are met.
     pub(in crate::sim) fn schedule_creation(&mut self, ix: ContainerIx) {
-        let takes = 20_000 + self.runtime_mut(ix).rng.below(60_000);
-        self.event_queue.add(self.now.plus_micros(takes), Event::Create { ix });
+        let delay_us = 20_000 + self.runtime_mut(ix).rng.below(60_000);
+        self.event_queue.add(self.now.plus_micros(delay_us), Event::Create { ix });
     }
 }

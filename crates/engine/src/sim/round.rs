@@ -80,8 +80,8 @@ impl World {
         message: Arc<Message>,
         trace: &mut Trace<'_>,
     ) {
-        let goes_on = self.handle_one_input(pid, Input::Bus { conn, message });
-        if goes_on || !self.outbox.is_routine() {
+        let runs_again = self.handle_one_input(pid, Input::Bus { conn, message });
+        if runs_again || !self.outbox.is_routine() {
             return self.finish_round(pid, trace);
         }
         self.rounds += 1;
@@ -138,31 +138,31 @@ impl World {
         take(&mut self.outbox.disk_syncs)
     }
 
-    /// Logs the facts and log lines in the outbox. Returns the entry to record as the cause of the process's effects.
+    /// Logs the outbox's events and log lines. Returns the entry to record as the cause of the process's effects.
     #[inline]
     fn log_server_events(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let out = &mut self.outbox;
-        let is_news = take(&mut out.availability_changed)
+        let has_changes = take(&mut out.availability_changed)
             || !(out.events.is_empty() && out.log.lines.is_empty());
-        if is_news { self.log_round_output(ix, trace) } else { trace.caused_by() }
+        if has_changes { self.log_round_output(ix, trace) } else { trace.caused_by() }
     }
 
     #[inline(never)]
     fn log_round_output(&mut self, ix: ContainerIx, trace: &mut Trace<'_>) -> Option<EntryId> {
         let mut because = trace.caused_by();
         self.refresh_serving_state(self.pid(ix));
-        let who = EntrySource::Container(ix);
-        for fact in take(&mut self.outbox.events) {
-            because = Some(self.log_entry(who, EntryKind::Server(fact), trace));
+        let source = EntrySource::Container(ix);
+        for event in take(&mut self.outbox.events) {
+            because = Some(self.log_entry(source, EntryKind::Server(event), trace));
         }
         for line in take(&mut self.outbox.log.lines) {
             let line = self.stamp_log_line(ix, line);
-            self.log_entry(who, EntryKind::Logged(line), trace);
+            self.log_entry(source, EntryKind::Logged(line), trace);
         }
         because
     }
 
-    /// Logs the facts of a round and performs its effects.
+    /// Logs the server events of a round and performs its effects.
     #[inline(never)]
     pub(in crate::sim) fn finish_round(&mut self, pid: Pid, trace: &mut Trace<'_>) {
         let because = self.log_server_events(pid.ix, trace);
@@ -188,9 +188,9 @@ impl World {
         syncs: u32,
         log: &mut dyn Log,
     ) {
-        let waits = syncs != 0 && self.wait_for_disk(pid, syncs);
+        let waits_for_disk = syncs != 0 && self.wait_for_disk(pid, syncs);
         self.rounds += 1;
-        while let Some((effect, because)) = if waits { None } else { effects.next() } {
+        while let Some((effect, because)) = if waits_for_disk { None } else { effects.next() } {
             if let Effect::Sleep(span) = effect {
                 self.sleep_until(pid, self.now + span, BlockedIn::Command);
                 break;
@@ -261,7 +261,7 @@ impl World {
     ) {
         let Some(process) = self.process_mut(pid) else { return };
         process.mode = Mode::Live;
-        let goes_on = take(&mut process.needs_another_round);
+        let runs_again = take(&mut process.needs_another_round);
         let effects = take(&mut process.after_sleep);
         self.flush_effects(pid, effects.into_iter(), 0, log);
         if timers_first
@@ -270,25 +270,25 @@ impl World {
         {
             self.cron_due(pid, log);
         }
-        self.read_backlog(pid, goes_on, log);
+        self.read_backlog(pid, runs_again, log);
         self.on_reading_resumed(pid);
     }
 
-    /// Runs a round with all buffered input. If `comes_anyway` is set, runs it even without input.
-    fn read_backlog(&mut self, pid: Pid, comes_anyway: bool, log: &mut dyn Log) {
+    /// Runs a round with all buffered input. If `is_forced` is set, runs it even without input.
+    fn read_backlog(&mut self, pid: Pid, is_forced: bool, log: &mut dyn Log) {
         let Some(process) = self.process_mut(pid) else { return };
-        let idle = process.inbox.is_empty() && !process.cron_overdue && !comes_anyway;
-        if process.mode != Mode::Live || idle {
+        let is_idle = process.inbox.is_empty() && !process.cron_overdue && !is_forced;
+        if process.mode != Mode::Live || is_idle {
             return;
         }
-        let cron = take(&mut process.cron_overdue);
+        let is_cron_due = take(&mut process.cron_overdue);
         let mut ready = self.take_ready(pid);
         let count = ready.len() as u64;
-        if cron {
+        if is_cron_due {
             ready.push((Input::Cron, Some(Cause::Tick)));
         }
         self.handle_inputs(pid, ready, log);
-        if cron {
+        if is_cron_due {
             self.schedule_cron(pid);
         }
         self.charge_backlog_time(pid, count, log);
@@ -302,11 +302,11 @@ impl World {
         if let Some(process) = self.process_mut(pid) {
             process.inbox = inbox;
         }
-        let mine = EndpointOwner::Process(pid);
+        let owner = EndpointOwner::Process(pid);
         let mut input = |pending| match pending {
             Pending::Packet(to, payload, cause) => {
                 self.mark_bytes_read(to, buffered_len(&payload));
-                Some((self.as_input(to, payload, mine)?, cause))
+                Some((self.as_input(to, payload, owner)?, cause))
             }
             Pending::Input(input, cause) => Some((input, cause)),
         };

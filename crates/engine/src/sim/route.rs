@@ -20,8 +20,8 @@ pub(in crate::sim) struct NamespaceRef {
 /// Where a connection attempt goes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::sim) enum NetworkRoute {
-    /// It reaches the address `at` in the namespace `there`. The opener's address is `local`, and the acceptor sees it
-    /// as `seen`.
+    /// It reaches `address` in `namespace`. The opener's address is `local`, and the acceptor sees it
+    /// as `peer_ip`.
     Reachable {
         namespace: NamespaceRef,
         address: SocketAddrV4,
@@ -59,9 +59,9 @@ impl World {
         if to.ip().is_broadcast() {
             return NetworkRoute::NoRoute;
         }
-        let mine = self.namespace(here.namespace);
-        let inside = |own: Ipv4Addr| {
-            let local = source.unwrap_or(own);
+        let own_namespace = self.namespace(here.namespace);
+        let stays_inside = |default_ip: Ipv4Addr| {
+            let local = source.unwrap_or(default_ip);
             NetworkRoute::Reachable {
                 namespace: here,
                 address: to,
@@ -73,17 +73,17 @@ impl World {
         if to.ip().is_loopback() || to.ip().is_unspecified() {
             return match self.published_on_host(here, to) {
                 Some(forwarded) => forwarded,
-                None => inside(Ipv4Addr::LOCALHOST),
+                None => stays_inside(Ipv4Addr::LOCALHOST),
             };
         }
         if self.spec.networks.is_empty() {
-            return inside(*to.ip());
+            return stays_inside(*to.ip());
         }
         if !self.is_connected(here) {
             return NetworkRoute::NoRoute;
         }
-        if mine.is_some_and(|ns| ns.addresses.iter().any(|(_, ip)| ip == to.ip())) {
-            return inside(*to.ip());
+        if own_namespace.is_some_and(|ns| ns.addresses.iter().any(|(_, ip)| ip == to.ip())) {
+            return stays_inside(*to.ip());
         }
         if here.namespace == self.network.host {
             self.route_from_host(to)
@@ -125,36 +125,36 @@ impl World {
     }
 
     fn route_from_bridge(&self, here: NamespaceRef, to: SocketAddrV4) -> NetworkRoute {
-        let mine = self.namespace(here.namespace).map(|ns| ns.addresses.as_slice()).unwrap_or(&[]);
-        for &(net, own) in mine {
+        let addresses = self.namespace(here.namespace).map(|ns| ns.addresses.as_slice()).unwrap_or(&[]);
+        for &(net, own_ip) in addresses {
             let network = &self.spec.networks[usize::from(net.0)];
             if network.gateway == *to.ip() {
-                return self.route_to_host(to, own);
+                return self.route_to_host(to, own_ip);
             }
             if !has_address(network, *to.ip()) {
                 continue;
             }
             return match self.namespace_with_ip(*to.ip(), Some(net)) {
-                Some(holder) => self.route_to_namespace(holder, to, own, own),
+                Some(holder) => self.route_to_namespace(holder, to, own_ip, own_ip),
                 None => NetworkRoute::Unreachable,
             };
         }
         if self.is_host(*to.ip()) {
-            mine.first().map_or(NetworkRoute::NoRoute, |&(_, own)| self.route_to_host(to, own))
+            addresses.first().map_or(NetworkRoute::NoRoute, |&(_, own_ip)| self.route_to_host(to, own_ip))
         } else {
             NetworkRoute::Dropped
         }
     }
 
     /// Routes from a container to an address of the host: to a published port, or else to the host itself.
-    fn route_to_host(&self, to: SocketAddrV4, own: Ipv4Addr) -> NetworkRoute {
+    fn route_to_host(&self, to: SocketAddrV4, own_ip: Ipv4Addr) -> NetworkRoute {
         let host = NamespaceRef { namespace: self.network.host, generation: 0 };
         match self.published_on_host(host, to) {
             Some(NetworkRoute::Reachable { namespace, address, peer_ip, .. }) => {
                 NetworkRoute::Reachable {
                     namespace,
                     address,
-                    local: own,
+                    local: own_ip,
                     peer_ip,
                     crosses_namespaces: true,
                 }
@@ -162,8 +162,8 @@ impl World {
             _ => NetworkRoute::Reachable {
                 namespace: host,
                 address: to,
-                local: own,
-                peer_ip: own,
+                local: own_ip,
+                peer_ip: own_ip,
                 crosses_namespaces: true,
             },
         }
@@ -172,7 +172,7 @@ impl World {
     /// Whether an address is one of the host's own.
     fn is_host(&self, ip: Ipv4Addr) -> bool {
         self.spec.host_addresses.contains(&ip)
-            || self.spec.networks.iter().any(|own| own.gateway == ip)
+            || self.spec.networks.iter().any(|network| network.gateway == ip)
             || self
                 .article_host()
                 .is_some_and(|it| it.address == Some(ip) && !self.in_any_subnet(ip))
@@ -214,10 +214,11 @@ impl World {
         None
     }
 
+    /// The namespace that has `ip`, and the gateway of that address's network.
     fn owner_of(&self, ip: Ipv4Addr) -> Option<(NamespaceIx, Ipv4Addr)> {
         let holder = self.namespace_with_ip(ip, None)?;
         let addresses = &self.spec.namespaces[usize::from(holder.0)].addresses;
-        let &(net, _) = addresses.iter().find(|(_, own)| *own == ip)?;
+        let &(net, _) = addresses.iter().find(|(_, it)| *it == ip)?;
         Some((holder, self.spec.networks[usize::from(net.0)].gateway))
     }
 
@@ -225,9 +226,9 @@ impl World {
     /// that is up.
     fn namespace_with_ip(&self, ip: Ipv4Addr, network: Option<NetworkIx>) -> Option<NamespaceIx> {
         let holders = self.network.address_index.get(&ip)?.iter();
-        let fitting = holders.filter(|(own, _)| network.is_none_or(|network| network == *own));
+        let candidates = holders.filter(|(net, _)| network.is_none_or(|network| network == *net));
         let up = |ix: NamespaceIx| self.network.namespaces[usize::from(ix.0)].up;
-        fitting.map(|&(_, ix)| ix).min_by_key(|&ix| !up(ix))
+        candidates.map(|&(_, ix)| ix).min_by_key(|&ix| !up(ix))
     }
 
     fn in_any_subnet(&self, ip: Ipv4Addr) -> bool {
@@ -237,10 +238,10 @@ impl World {
     /// The server that listens on an address in a namespace, and which of its ports that is.
     pub(in crate::sim) fn listener(
         &self,
-        there: NamespaceRef,
+        namespace: NamespaceRef,
         at: SocketAddrV4,
     ) -> Option<(ContainerIx, Port)> {
-        let socket = |ip| (there.namespace.0, there.generation, ip, at.port());
+        let socket = |ip| (namespace.namespace.0, namespace.generation, ip, at.port());
         let exact = self.network.listeners.get(&socket(*at.ip()));
         exact.or_else(|| self.network.listeners.get(&socket(Ipv4Addr::UNSPECIFIED))).copied()
     }
@@ -264,11 +265,11 @@ impl World {
         {
             return vec![ip];
         }
-        let Some(mine) = self.namespace(here.namespace).filter(|_| self.is_connected(here)) else {
+        let Some(own_namespace) = self.namespace(here.namespace).filter(|_| self.is_connected(here)) else {
             return Vec::new();
         };
         if name == "host.docker.internal" {
-            return mine
+            return own_namespace
                 .addresses
                 .iter()
                 .take(1)
@@ -279,18 +280,18 @@ impl World {
             if !self.network.namespaces[ix].up || !namespace.names.iter().any(|n| n == name) {
                 return None;
             }
-            let shared = |(net, _): &&(_, _)| mine.addresses.iter().any(|(own, _)| own == net);
-            namespace.addresses.iter().find(shared).map(|(_, ip)| *ip)
+            let is_shared = |(net, _): &&(_, _)| own_namespace.addresses.iter().any(|(own_net, _)| own_net == net);
+            namespace.addresses.iter().find(is_shared).map(|(_, ip)| *ip)
         };
         self.spec.namespaces.iter().enumerate().filter_map(address).collect()
     }
 
     /// The names in a pasted listing come from the user's DNS, so the host resolves them too.
     fn resolve_listed(&self, name: &str) -> Option<Ipv4Addr> {
-        let listed = self.spec.containers.iter().filter(|own| own.listed_address().is_some());
-        let mut namespaces = listed.filter_map(|own| self.namespace(own.namespace));
-        let named = namespaces.find(|own| own.names.iter().any(|own| own == name))?;
-        named.addresses.first().map(|(_, ip)| *ip)
+        let listed = self.spec.containers.iter().filter(|it| it.listed_address().is_some());
+        let mut namespaces = listed.filter_map(|it| self.namespace(it.namespace));
+        let matching = namespaces.find(|it| it.names.iter().any(|it| it == name))?;
+        matching.addresses.first().map(|(_, ip)| *ip)
     }
 
     /// Resolves a name to all its addresses, separated by spaces for use in a shell.

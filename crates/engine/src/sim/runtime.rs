@@ -208,7 +208,7 @@ impl World {
     #[inline(always)]
     pub(in crate::sim) fn clock(&self, ix: ContainerIx) -> Time {
         match self.containers.get(usize::from(ix.0)) {
-            Some(own) => own.clock.at(self.now),
+            Some(runtime) => runtime.clock.at(self.now),
             None => self.now,
         }
     }

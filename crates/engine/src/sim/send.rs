@@ -79,8 +79,8 @@ impl World {
         if may_wait && path.is_nagled && timing.may_cork() {
             return None;
         }
-        let travels = if path.has_latency { draw_latency(*latency, rng) } else { 0 };
-        let arrives_at = timing.ordered_arrival(path.to, self.now.plus_micros(travels + after_us));
+        let latency_us = if path.has_latency { draw_latency(*latency, rng) } else { 0 };
+        let arrives_at = timing.ordered_arrival(path.to, self.now.plus_micros(latency_us + after_us));
         if path.is_nagled {
             (timing.written, timing.is_unanswered, timing.round) = (arrives_at, true, self.rounds);
         }
@@ -88,8 +88,8 @@ impl World {
     }
 
     #[inline(always)]
-    fn schedule_packet(&mut self, to: ConnId, own: Unsent, arrives_at: Time, log: &mut dyn Log) {
-        let ((id, payload, caused_by), sent_at) = (own, self.now);
+    fn schedule_packet(&mut self, to: ConnId, unsent: Unsent, arrives_at: Time, log: &mut dyn Log) {
+        let ((id, payload, caused_by), sent_at) = (unsent, self.now);
         let packet = Packet { id, to, sent_at, arrives_at, payload, caused_by };
         let slot = self.network.packets.insert(packet, self.event_queue.next_seq());
         self.event_queue.add_arrival(arrives_at, slot);

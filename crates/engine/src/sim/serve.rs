@@ -38,28 +38,28 @@ impl World {
         if self.runtime(ix).has_lost_id {
             server.node_id = None;
         }
-        let mut journal =
+        let mut startup_log =
             ServerLog { filter: LogFilter::new(&server.config), ..ServerLog::default() };
-        let began = self.begin_to_serve(ix, &server, &mut journal);
+        let began = self.begin_to_serve(ix, &server, &mut startup_log);
         let is_locked =
             began.is_err() && server.config_error.is_none() && self.is_conf_locked(ix, &server);
         let locked = is_locked.then_some(KnownError::SharedConfigFile);
         self.record_start_error(ix, KnownError::of_config(&server).or(locked));
         if let Err(text) = began {
-            return self.refuse_start(pid, &server, text, journal, log);
+            return self.refuse_start(pid, &server, text, startup_log, log);
         }
         self.log_container_event(ix, ContainerEvent::Ready, &mut Trace::of(None, log));
         for socket in self.sockets(ix, &server) {
             self.network.listeners.insert(socket.0, (ix, socket.1));
         }
-        let (disk, read) = self.open_disk(&server);
+        let (disk, parsed_conf) = self.open_disk(&server);
         let node_seed = Seed(self.runtime_mut(ix).rng.next_u64());
         let clock = self.clock(ix);
         let pins = self.pins.as_ref().map(|pins| Box::new(self.node_pins(pins, ix, &server)));
         let out = &mut self.outbox;
         out.next_connection = self.connections.next;
-        out.log.lines.extend(journal.lines);
-        let mut node = Node::boot_pinned(clock, &server, &disk, read, pins, node_seed, out);
+        out.log.lines.extend(startup_log.lines);
+        let mut node = Node::boot_pinned(clock, &server, &disk, parsed_conf, pins, node_seed, out);
         let first_start = self.spec.container(ix).filter(|_| pid.incarnation == 1);
         if let Some(container) = first_start.filter(|it| it.listed_address().is_some()) {
             node.continue_listed(&ListedServer::of(container));
@@ -67,16 +67,16 @@ impl World {
         self.process_count += 1;
         node.journal = Journal::new(self.process_count);
         *node.key_changes() = Some(Vec::new());
-        let starts_for =
+        let loading_us =
             node.persistence().loading_until().map_or(0, |until| until.micros_since(clock));
-        let starts_until = self.now.plus_micros(starts_for);
+        let loaded_at = self.now.plus_micros(loading_us);
         self.runtime_mut(ix).node_id = Some(node.cluster().myself());
         Arc::make_mut(&mut self.ids).insert(node.cluster().myself(), ix);
         self.drop_preserved_claim(node.cluster().myself());
         self.runtime_mut(ix).state = RuntimeState::Serving(ServerProcess::new(node));
         self.finish_round(pid, &mut Trace::of(None, log));
         self.schedule_link_restore(ix);
-        self.event_queue.add(starts_until.max(self.now + Millis(1)), Event::Cron(pid));
+        self.event_queue.add(loaded_at.max(self.now + Millis(1)), Event::Cron(pid));
     }
 
     /// Logs why a server cannot start, and ends its process.
@@ -113,23 +113,23 @@ impl World {
             _ => self.disks.get(&server.disk).cloned(),
         };
         let disk = disk.unwrap_or_default();
-        let read = self.parse_shared_conf(server, disk.nodes_conf.as_ref());
-        let nodes_conf = match read {
+        let parsed_conf = self.parse_shared_conf(server, disk.nodes_conf.as_ref());
+        let nodes_conf = match parsed_conf {
             Some(_) => disk.nodes_conf,
             None => self.own_nodes_conf(server, disk.nodes_conf),
         };
-        (Disk { nodes_conf, ..disk }, read)
+        (Disk { nodes_conf, ..disk }, parsed_conf)
     }
 
     /// The shared `nodes.conf`, which is parsed once for all servers. `None` if this server has a different file or is
     /// not listed in it.
     fn parse_shared_conf(&mut self, server: &Server, conf: Option<&Arc<str>>) -> Option<FoundConf> {
-        let (known, me) = (self.spec.shared_nodes_conf.as_ref()?, server.node_id?);
-        if !conf.is_some_and(|conf| Arc::ptr_eq(known, conf)) {
+        let (shared, me) = (self.spec.shared_nodes_conf.as_ref()?, server.node_id?);
+        if !conf.is_some_and(|conf| Arc::ptr_eq(shared, conf)) {
             return None;
         }
-        let read = self.shared_conf.get_or_insert_with(|| read_common(known).map(Arc::new)).clone();
-        Some(FoundConf { conf: read.filter(|conf| conf.has(&me))?, me })
+        let parsed = self.shared_conf.get_or_insert_with(|| read_common(shared).map(Arc::new)).clone();
+        Some(FoundConf { conf: parsed.filter(|conf| conf.has(&me))?, me })
     }
 
     /// A server's `nodes.conf` text. The shared file is adapted to mark this server as `myself`.
@@ -140,8 +140,8 @@ impl World {
     ) -> Option<Arc<str>> {
         let conf = conf?;
         match (&self.spec.shared_nodes_conf, server.node_id) {
-            (Some(known), Some(id)) if Arc::ptr_eq(known, &conf) => {
-                for_node(known, id).map(Arc::from)
+            (Some(shared), Some(id)) if Arc::ptr_eq(shared, &conf) => {
+                for_node(shared, id).map(Arc::from)
             }
             _ => Some(conf),
         }

@@ -157,17 +157,17 @@ impl World {
             self.socket_buffers.blocked_writes.remove(&to);
             return None;
         };
-        let waits = self.socket_buffers.blocked_writes.get(&to).copied();
-        let written = waits.map_or(0, |waiting| waiting.written);
+        let blocked = self.socket_buffers.blocked_writes.get(&to).copied();
+        let written = blocked.map_or(0, |waiting| waiting.written);
         let queued = self.queued(to, &sizes);
-        let begun = self.socket_buffers.written_this_step.contains(&to);
-        if !begun {
+        let has_written = self.socket_buffers.written_this_step.contains(&to);
+        if !has_written {
             self.socket_buffers.written_this_step.push(to);
         }
         // Redis writes to a client directly, and waits for writability only after a short write. On the bus it always
         // waits.
-        let asks = waits.is_some() || matches!(payload, Payload::Bus(_));
-        if !begun && asks && sizes.writable < queued {
+        let checks_writable = blocked.is_some() || matches!(payload, Payload::Bus(_));
+        if !has_written && checks_writable && sizes.writable < queued {
             return Some(written);
         }
         let room = sizes.full.saturating_sub(queued);
@@ -244,18 +244,18 @@ impl World {
     /// a `large` payload can fill an empty buffer.
     fn backlog_buffer_sizes(&self, to: ConnId, large: bool) -> Option<BufferSizes> {
         let connection = self.connections.get(to)?;
-        let leaves = connection.crosses_namespaces;
+        let is_bridged = connection.crosses_namespaces;
         if connection.held[side(to)] || large && self.is_partitioned(to, connection) {
-            return Some(if leaves { BRIDGE_CUT } else { LOOPBACK });
+            return Some(if is_bridged { BRIDGE_CUT } else { LOOPBACK });
         }
-        let unread = self.socket_buffers.unread.contains_key(&to);
-        let waits = unread || large && !self.is_reading(connection.ends[side(to)]);
-        waits.then_some(if leaves { BRIDGE } else { LOOPBACK })
+        let has_unread = self.socket_buffers.unread.contains_key(&to);
+        let has_backlog = has_unread || large && !self.is_reading(connection.ends[side(to)]);
+        has_backlog.then_some(if is_bridged { BRIDGE } else { LOOPBACK })
     }
 
     pub(in crate::sim) fn is_partitioned(&self, to: ConnId, connection: &Connection) -> bool {
-        let (from, place) = (connection.places[1 - side(to)], connection.places[side(to)]);
-        let dropped = || self.network.verdict(from, place, connection.port) == RuleEffect::Drop;
+        let (from, receiver) = (connection.places[1 - side(to)], connection.places[side(to)]);
+        let dropped = || self.network.verdict(from, receiver, connection.port) == RuleEffect::Drop;
         connection.phase == Phase::Open && (self.is_network_down(connection) || dropped())
     }
 
@@ -275,15 +275,15 @@ impl World {
 
     /// The number of bytes in the sender's kernel for the endpoint `to`.
     fn queued(&self, to: ConnId, sizes: &BufferSizes) -> u64 {
-        let on_the_way = self.network.packets.iter().filter(|packet| packet.to == to);
-        let on_the_way: u64 = on_the_way.map(|packet| buffered_len(&packet.payload)).sum();
+        let in_flight = self.network.packets.iter().filter(|packet| packet.to == to);
+        let in_flight: u64 = in_flight.map(|packet| buffered_len(&packet.payload)).sum();
         let held = self.network.retransmit_queues.get(&to).into_iter().flat_map(|held| &held.queue);
         let held: u64 = held.map(|(_, payload, _)| buffered_len(payload)).sum();
         let corked = self.network.corked.get(&to).into_iter().flatten();
         let corked: u64 = corked.map(|(_, payload, _)| buffered_len(payload)).sum();
         let unread = self.socket_buffers.unread.get(&to).copied().unwrap_or_default();
-        let part = self.socket_buffers.blocked_writes.get(&to).map_or(0, |waiting| waiting.written);
-        held + part + (corked + on_the_way + unread).saturating_sub(sizes.window)
+        let partial = self.socket_buffers.blocked_writes.get(&to).map_or(0, |waiting| waiting.written);
+        held + partial + (corked + in_flight + unread).saturating_sub(sizes.window)
     }
 
     /// Records that a process has read `bytes` of buffered data.
@@ -299,10 +299,10 @@ impl World {
 
     /// Rechecks the blocked senders to a process that has resumed reading. It also reads partly received packets.
     pub(in crate::sim) fn on_reading_resumed(&mut self, pid: Pid) {
-        let mine = EndpointOwner::Process(pid);
-        let full: Vec<ConnId> = self.socket_buffers.blocked_writes.keys().copied().collect();
-        for to in full {
-            if self.connections.get(to).is_some_and(|c| c.ends[side(to)] == mine) {
+        let owner = EndpointOwner::Process(pid);
+        let blocked: Vec<ConnId> = self.socket_buffers.blocked_writes.keys().copied().collect();
+        for to in blocked {
+            if self.connections.get(to).is_some_and(|c| c.ends[side(to)] == owner) {
                 self.may_have_room(to);
             }
         }

@@ -90,13 +90,13 @@ impl ConnectionTimings {
 
     #[cold]
     fn sweep(&mut self, now: Time) {
-        let kept: Vec<_> =
+        let active: Vec<_> =
             self.by_opener.iter().filter(|(_, timing)| timing.is_active(now)).collect();
-        self.sweep_size = (kept.len() * 2).max(MIN_SWEEP_SIZE);
+        self.sweep_size = (active.len() * 2).max(MIN_SWEEP_SIZE);
         self.until =
             if self.sweep_size == MIN_SWEEP_SIZE { Time(u64::MAX) } else { now + SHRINKS_AFTER };
         self.by_opener = ConnTable::with_capacity(self.sweep_size * 4);
-        for (conn, timing) in kept {
+        for (conn, timing) in active {
             self.by_opener.insert(conn, timing);
         }
     }

@@ -45,16 +45,16 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let (connection, nobody) = self.plan_connection(dial);
+        let (connection, fails_after) = self.plan_connection(dial);
         self.connections.insert(dial.conn, connection);
         if let EndpointOwner::Client(client) = dial.end {
             self.record_connection(dial.conn, client);
         }
-        match nobody {
+        match fails_after {
             None => self.transmit(dial.conn.other(), Payload::Syn, because, log),
-            Some(wait) => {
+            Some(delay_us) => {
                 let event = Event::Unreachable { conn: dial.conn };
-                self.event_queue.add(self.now.plus_micros(wait), event);
+                self.event_queue.add(self.now.plus_micros(delay_us), event);
             }
         }
     }
@@ -77,7 +77,7 @@ impl World {
             namespaces: [here; 2],
             crosses_namespaces: false,
         };
-        let wait = match self.route(here, dial.source, dial.to) {
+        let delay_us = match self.route(here, dial.source, dial.to) {
             NetworkRoute::Reachable { namespace, address, .. }
                 if self.is_vacated(dial.end, namespace.namespace, address) =>
             {
@@ -96,16 +96,16 @@ impl World {
             NetworkRoute::Unreachable => ARP_TIMEOUT_US,
             NetworkRoute::Dropped => FIRST_SYN_RETRY_US * 127,
         };
-        (connection, Some(wait))
+        (connection, Some(delay_us))
     }
 
     /// The place that network rules use for the far endpoint: the listener, or else the namespace's owner.
-    fn place_at(&self, there: crate::sim::route::NamespaceRef, at: SocketAddrV4) -> Place {
+    fn place_at(&self, target: crate::sim::route::NamespaceRef, at: SocketAddrV4) -> Place {
         let owner = || {
-            let namespace = self.spec.namespaces.get(usize::from(there.namespace.0))?;
+            let namespace = self.spec.namespaces.get(usize::from(target.namespace.0))?;
             namespace.owner
         };
-        let listener = self.listener(there, at).map(|(ix, _)| ix);
+        let listener = self.listener(target, at).map(|(ix, _)| ix);
         listener
             .or_else(owner)
             .or_else(|| self.configured_at(at))
@@ -201,15 +201,15 @@ impl World {
     /// Records a dropped packet, if packet watching is on.
     pub(in crate::sim) fn record_drop(&mut self, packet: &Packet) {
         if self.network.recent_packets.is_some() {
-            let note = PacketInfo { lost_at: Some(self.now), ..self.describe(packet) };
-            self.network.record_packet(&note);
+            let info = PacketInfo { lost_at: Some(self.now), ..self.describe(packet) };
+            self.network.record_packet(&info);
         }
     }
 
     /// Records a packet that is dropped as soon as it is sent, if packet watching is on.
-    fn record_immediate_drop(&mut self, to: ConnId, waiting: &Unsent) {
+    fn record_immediate_drop(&mut self, to: ConnId, unsent: &Unsent) {
         if self.network.recent_packets.is_some() {
-            let (id, payload, caused_by) = waiting.clone();
+            let (id, payload, caused_by) = unsent.clone();
             let (sent_at, arrives_at) = (self.now, self.now);
             self.record_drop(&Packet { id, to, sent_at, arrives_at, payload, caused_by });
         }
@@ -245,8 +245,8 @@ impl World {
             RuleEffect::Pass => {}
         }
         let back = self.network.verdict(to_place, from_place, port);
-        let unheard = matches!(back, RuleEffect::Drop | RuleEffect::Reject);
-        if phase == Phase::Open && unheard {
+        let drops_acks = matches!(back, RuleEffect::Drop | RuleEffect::Reject);
+        if phase == Phase::Open && drops_acks {
             PacketOutcome::Unacknowledged
         } else {
             PacketOutcome::Arrives { after_us: 0 }
@@ -271,23 +271,23 @@ impl World {
     }
 
     /// Keeps a dropped packet in the sender's kernel, and schedules its retransmission.
-    fn hold(&mut self, to: ConnId, waiting: Unsent, one_way: bool, log: &mut dyn Log) {
-        let opens = waiting.1.is_handshake();
+    fn hold(&mut self, to: ConnId, unsent: Unsent, one_way: bool, log: &mut dyn Log) {
+        let is_handshake = unsent.1.is_handshake();
         if log.wants_packets() {
-            let (id, payload, caused_by) = waiting.clone();
+            let (id, payload, caused_by) = unsent.clone();
             let now = self.now;
             let packet = Packet { id, to, sent_at: now, arrives_at: now, payload, caused_by };
             log.packet(now, PacketEvent::Held(&self.describe(&packet), packet.payload.message()));
         }
-        self.record_immediate_drop(to, &waiting);
-        let first = if opens { FIRST_SYN_RETRY_US } else { FIRST_RETRANSMISSION_US };
+        self.record_immediate_drop(to, &unsent);
+        let retry_us = if is_handshake { FIRST_SYN_RETRY_US } else { FIRST_RETRANSMISSION_US };
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = true;
         }
         let held =
-            RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [waiting].into() };
+            RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [unsent].into() };
         self.network.retransmit_queues.insert(to, held);
-        self.event_queue.add(self.now.plus_micros(first), Event::Retransmit { to, attempt: 0 });
+        self.event_queue.add(self.now.plus_micros(retry_us), Event::Retransmit { to, attempt: 0 });
     }
 
     /// Starts retransmission for a partly written packet, if the network drops this connection's traffic.
@@ -314,14 +314,14 @@ impl World {
     }
 
     /// Retransmits dropped data. If it gets through, all queued packets follow.
-    pub(in crate::sim) fn retransmit(&mut self, to: ConnId, round: u32, log: &mut dyn Log) {
+    pub(in crate::sim) fn retransmit(&mut self, to: ConnId, attempt: u32, log: &mut dyn Log) {
         let Some(held) =
-            self.network.retransmit_queues.get(&to).filter(|held| held.attempt == round)
+            self.network.retransmit_queues.get(&to).filter(|held| held.attempt == attempt)
         else {
             return;
         };
         let first = held.queue.front().cloned();
-        let opens = first.as_ref().is_some_and(|(_, payload, _)| payload.is_handshake());
+        let is_handshake = first.as_ref().is_some_and(|(_, payload, _)| payload.is_handshake());
         if self.connections.get(to).is_none() {
             self.network.retransmit_queues.remove(&to);
             return;
@@ -340,14 +340,15 @@ impl World {
                 }
             }
             PacketOutcome::Dropped | PacketOutcome::Unacknowledged => {
-                if let Some(waiting) = first {
-                    self.record_immediate_drop(to, &waiting);
+                if let Some(unsent) = first {
+                    self.record_immediate_drop(to, &unsent);
                 }
-                self.schedule_retransmit(to, round, opens, log);
+                self.schedule_retransmit(to, attempt, is_handshake, log);
             }
         }
     }
 
+    /// Ends retransmission to the endpoint `to`, and returns the packets that were queued.
     fn release(&mut self, to: ConnId) -> Vec<Unsent> {
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = false;
@@ -355,26 +356,26 @@ impl World {
         self.network.retransmit_queues.remove(&to).map(|held| held.queue.into()).unwrap_or_default()
     }
 
-    fn schedule_retransmit(&mut self, to: ConnId, round: u32, opens: bool, log: &mut dyn Log) {
-        let (first, last_round) = if opens {
+    fn schedule_retransmit(&mut self, to: ConnId, attempt: u32, is_handshake: bool, log: &mut dyn Log) {
+        let (first_us, max_attempts) = if is_handshake {
             (FIRST_SYN_RETRY_US, MAX_SYN_RETRIES)
         } else {
             (FIRST_RETRANSMISSION_US, MAX_DATA_RETRIES)
         };
-        if round == last_round {
+        if attempt == max_attempts {
             self.release(to);
-            return self.give_up(to, opens, log);
+            return self.give_up(to, is_handshake, log);
         }
         if let Some(held) = self.network.retransmit_queues.get_mut(&to) {
             held.attempt += 1;
         }
-        let wait = (first << (round + 1)).min(MAX_RETRANSMISSION_US);
-        let at = self.now.plus_micros(wait);
-        self.event_queue.add(at, Event::Retransmit { to, attempt: round + 1 });
+        let delay_us = (first_us << (attempt + 1)).min(MAX_RETRANSMISSION_US);
+        let at = self.now.plus_micros(delay_us);
+        self.event_queue.add(at, Event::Retransmit { to, attempt: attempt + 1 });
     }
 
-    fn give_up(&mut self, to: ConnId, opens: bool, log: &mut dyn Log) {
-        if opens {
+    fn give_up(&mut self, to: ConnId, is_handshake: bool, log: &mut dyn Log) {
+        if is_handshake {
             self.connect_failed(
                 ConnId(to.0 & !1),
                 "Connection timed out",
@@ -393,11 +394,11 @@ impl World {
         log: &mut dyn Log,
     ) {
         let Some(connection) = self.connections.get_mut(conn) else { return };
-        let ours = side(conn);
-        connection.ends[ours] = EndpointOwner::Unowned;
+        let own_side = side(conn);
+        connection.ends[own_side] = EndpointOwner::Unowned;
         self.socket_buffers.remove_endpoint(conn);
-        let never_open = connection.phase == Phase::Opening && ours == 0;
-        if never_open || connection.ends[1 - ours] == EndpointOwner::Unowned {
+        let never_open = connection.phase == Phase::Opening && own_side == 0;
+        if never_open || connection.ends[1 - own_side] == EndpointOwner::Unowned {
             self.remove_connection(conn);
         } else {
             self.transmit(conn.other(), Payload::Fin, because, log);

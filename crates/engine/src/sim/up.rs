@@ -16,34 +16,34 @@ use std::sync::Arc;
 impl World {
     /// Schedules the creation of all containers, or without Docker the start of each process in turn.
     pub(in crate::sim) fn compose_up(&mut self, mut rng: Rng) {
-        let plain = self.spec.is_host_only();
-        let mut created = self.now;
+        let is_host_only = self.spec.is_host_only();
+        let mut created_at = self.now;
         let spec = self.spec.clone();
-        let is_made =
-            |ix: &ContainerIx| spec.container(*ix).is_some_and(|own| own.parent.is_none());
-        for ix in self.container_ixs().filter(is_made) {
-            created = created.plus_micros(if plain && spec.shared_nodes_conf.is_some() {
+        let is_top_level =
+            |ix: &ContainerIx| spec.container(*ix).is_some_and(|it| it.parent.is_none());
+        for ix in self.container_ixs().filter(is_top_level) {
+            created_at = created_at.plus_micros(if is_host_only && spec.shared_nodes_conf.is_some() {
                 // Servers that were already running start at the same instant (see `link_restore`). With Compose they
                 // start together anyway.
                 0
-            } else if plain {
+            } else if is_host_only {
                 1000 + rng.below(9000)
             } else {
                 20_000 + rng.below(60_000)
             });
-            self.event_queue.add(created, Event::Create { ix });
+            self.event_queue.add(created_at, Event::Create { ix });
         }
-        if !plain {
-            self.event_queue.add(created.plus_micros(10_000), Event::StartWaiting);
+        if !is_host_only {
+            self.event_queue.add(created_at.plus_micros(10_000), Event::StartWaiting);
         }
     }
 
     /// A time by which almost certainly all containers have been created: the mean plus nearly six standard deviations.
     /// Nothing else happens during creation.
     pub fn creation_deadline(spec: &Spec) -> Millis {
-        let (mean, more) = if spec.is_host_only() { (6, 17) } else { (50, 100) };
+        let (mean, spread) = if spec.is_host_only() { (6, 17) } else { (50, 100) };
         let count = spec.containers.len() as u64;
-        Millis(mean * count + more * count.isqrt())
+        Millis(mean * count + spread * count.isqrt())
     }
 
     pub(in crate::sim) fn create(&mut self, ix: ContainerIx, log: &mut dyn Log) {

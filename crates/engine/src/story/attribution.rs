@@ -27,10 +27,10 @@ impl Stories {
             self.next_change = next;
             let Some(write) = history.get(change.operation) else { continue };
             let Some(cause) = self.cause_of(&change, write) else { continue };
-            let (of, began, with) = (cause.node, cause.began, cause.also_failed.clone());
+            let (failed_node, began, also_failed) = (cause.node, cause.began, cause.also_failed.clone());
             let is_same_incident = |story: &&mut Arc<Story>| {
                 story.began == began
-                    && (story.node == of || with.contains(&story.node) && !story.slots.is_empty())
+                    && (story.node == failed_node || also_failed.contains(&story.node) && !story.slots.is_empty())
             };
             for story in self.list.iter_mut().filter(is_same_incident) {
                 Arc::make_mut(story).count(&change, write);
@@ -47,14 +47,14 @@ impl Stories {
 
     fn cause_of(&self, change: &Change, write: &Operation) -> Option<&Story> {
         let has_begun = |story: &&Story| story.chapters[0].entry <= change.after;
-        let last = |is_cause: &dyn Fn(&Story) -> bool| {
+        let latest_story = |is_cause: &dyn Fn(&Story) -> bool| {
             self.all().rev().take(RECENT_STORIES).filter(has_begun).find(|story| is_cause(story))
         };
-        let (slot, sent, error) = (write.slot(), write.started_at, write.error_code());
+        let (slot, sent_at, error) = (write.slot(), write.started_at, write.error_code());
         match change.kind {
-            ChangeKind::Lost => last(&|story| story.has_lost(write, slot, change.at)),
+            ChangeKind::Lost => latest_story(&|story| story.has_lost(write, slot, change.at)),
             ChangeKind::Recovered { lost_at } => {
-                last(&|story| story.writes.lost.binary_search(&lost_at).is_ok())
+                latest_story(&|story| story.writes.lost.binary_search(&lost_at).is_ok())
             }
             _ if error.is_some_and(|code| !FAILURE_ERRORS.contains(&code))
                 && write.kind != ClientKind::Application =>
@@ -65,20 +65,20 @@ impl Stories {
                 // A client notices a closed connection only with its next command, which may be much later.
                 let is_about_node = |story: &Story| {
                     write.node() == Some(story.node)
-                        && (story.is_active_at(sent) || error.is_none())
+                        && (story.is_active_at(sent_at) || error.is_none())
                 };
                 let affects_others = |story: &Story| {
                     matches!(story.fault, Fault::CutOff | Fault::Unreachable)
                         || error == Some("NOREPLICAS")
                 };
-                last(&|story| story.has_slot(slot) && story.blocked_slot_write(sent))
-                    .or_else(|| last(&|story| story.blocked_other_write(sent)))
-                    .or_else(|| last(&|story| story.is_active_at(sent) && is_about_node(story)))
-                    .or_else(|| last(&|story| story.is_active_at(sent) && affects_others(story)))
+                latest_story(&|story| story.has_slot(slot) && story.blocked_slot_write(sent_at))
+                    .or_else(|| latest_story(&|story| story.blocked_other_write(sent_at)))
+                    .or_else(|| latest_story(&|story| story.is_active_at(sent_at) && is_about_node(story)))
+                    .or_else(|| latest_story(&|story| story.is_active_at(sent_at) && affects_others(story)))
                     .or_else(|| {
-                        last(&|story| error == Some("CLUSTERDOWN") && story.may_be_flagged(sent))
+                        latest_story(&|story| error == Some("CLUSTERDOWN") && story.may_be_flagged(sent_at))
                     })
-                    .or_else(|| last(&is_about_node))
+                    .or_else(|| latest_story(&is_about_node))
             }
         }
     }

@@ -34,36 +34,36 @@ impl Narrator<'_> {
         chapter: &Chapter,
     ) -> ChapterText {
         let id = chapter_id(story, chapter);
-        let mut parts = self.common_args(story);
+        let mut args = self.common_args(story);
         let who = (self.name)(chapter.node);
-        parts.retain(|(name, _)| *name != "who");
-        parts.push(("who", who.as_str().into()));
+        args.retain(|(name, _)| *name != "who");
+        args.push(("who", who.as_str().into()));
         if chapter.kind == ChapterKind::Unresponsive && !story.other_slots.is_empty() {
-            let mut all = [&story.slots[..], &story.other_slots].concat();
-            all.arrange(Ord::cmp);
-            all.dedup_by(|next, last| {
-                let meets = last.1.number() + 1 == next.0.number();
-                last.1 = if meets { next.1 } else { last.1 };
-                meets
+            let mut ranges = [&story.slots[..], &story.other_slots].concat();
+            ranges.arrange(Ord::cmp);
+            ranges.dedup_by(|next, last| {
+                let is_adjacent = last.1.number() + 1 == next.0.number();
+                last.1 = if is_adjacent { next.1 } else { last.1 };
+                is_adjacent
             });
-            parts.retain(|(name, _)| *name != "slots");
-            parts.push(("slots", self.slots(&all).into()));
+            args.retain(|(name, _)| *name != "slots");
+            args.push(("slots", self.slots(&ranges).into()));
         }
         let election = story.elections.iter().rev().find(|e| e.at <= chapter.at);
         if let Some(election) = election {
-            parts.push(("candidate", (self.name)(election.candidate).into()));
+            args.push(("candidate", (self.name)(election.candidate).into()));
         }
         if let ChapterKind::VoteDenied(why) = chapter.kind {
-            parts.push(("why", self.denial(&who, why).into()));
+            args.push(("why", self.denial(&who, why).into()));
         }
         if let ChapterKind::Migrated(to) = chapter.kind {
-            parts.push(("orphan", (self.name)(to).into()));
+            args.push(("orphan", (self.name)(to).into()));
         }
         if let Some(outage) = story.outage {
             let span = outage.to.unwrap_or(self.now).micros_since(outage.from);
-            parts.push(("span", self.duration(span).into()));
+            args.push(("span", self.duration(span).into()));
         }
-        let mut description = self.text(&format!("{id}.says"), &parts);
+        let mut description = self.text(&format!("{id}.says"), &args);
         if let (ChapterKind::VoteRequest, Some(election)) = (chapter.kind, election) {
             description =
                 format!("{description} {}", self.election_order(story, election, Tense::Present))
@@ -73,23 +73,23 @@ impl Narrator<'_> {
         if chapter.kind == ChapterKind::MarkedFail && story.has_slotless_reporter {
             description = format!("{description} {}", self.text("chapter-empty-reporter", &[]));
         }
-        for more in consequence_ids(story, chapter) {
-            description = format!("{description} {}", self.text(more, &parts));
+        for extra_id in consequence_ids(story, chapter) {
+            description = format!("{description} {}", self.text(extra_id, &args));
         }
         let summary = match (audience, id) {
-            (Audience::Script, "chapter-paused") => self.text("script-chapter-paused", &parts),
-            (Audience::Script, "chapter-cut-off") => self.text("script-chapter-cut-off", &parts),
-            _ => self.text(&format!("{id}.line"), &parts),
+            (Audience::Script, "chapter-paused") => self.text("script-chapter-paused", &args),
+            (Audience::Script, "chapter-cut-off") => self.text("script-chapter-cut-off", &args),
+            _ => self.text(&format!("{id}.line"), &args),
         };
-        ChapterText { title: self.text(id, &parts), description, summary }
+        ChapterText { title: self.text(id, &args), description, summary }
     }
 
     /// Each master's name and the state of its vote, such as `7002` and `says yes, on its way`.
     pub fn ballots(&self, election: &StoryElection) -> Vec<(String, String)> {
-        let said = |ix: &ContainerIx| {
+        let row_of = |ix: &ContainerIx| {
             let name = (self.name)(*ix);
             let ballot = election.ballots.iter().rev().find(|ballot| ballot.voter == *ix);
-            let words = match ballot {
+            let state = match ballot {
                 _ if election.unavailable.contains(ix) => word(self.lang, "ballot-down"),
                 None => word(self.lang, "ballot-asked"),
                 Some(Ballot { denial: Some(why), .. }) => {
@@ -101,9 +101,9 @@ impl Narrator<'_> {
                 }
                 Some(_) => word(self.lang, "ballot-says-yes"),
             };
-            (name, words)
+            (name, state)
         };
-        election.masters.iter().map(said).collect()
+        election.masters.iter().map(row_of).collect()
     }
 
     pub(super) fn denial(&self, who: &str, why: Denial) -> String {
@@ -114,22 +114,22 @@ impl Narrator<'_> {
 /// The message IDs of extra sentences on what the chapter means for replicas and clients. They promise no failover that
 /// is known to be impossible.
 fn consequence_ids(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
-    let lasts = story.cluster_outage.is_some_and(|down| down.to.is_none());
+    let is_cluster_down = story.cluster_outage.is_some_and(|down| down.to.is_none());
     let took_over = matches!(story.outcome, StoryOutcome::TookOver { at, .. } if at <= chapter.at);
-    let waits = story.outage.is_some_and(|gap| gap.to.is_none_or(|to| chapter.at < to));
+    let is_unserved = story.outage.is_some_and(|gap| gap.to.is_none_or(|to| chapter.at < to));
     match chapter.kind {
         ChapterKind::MarkedFail => after_fail_ids(story),
         ChapterKind::Unresponsive
-            if story.fault == Fault::CutOff && !story.slots.is_empty() && !lasts =>
+            if story.fault == Fault::CutOff && !story.slots.is_empty() && !is_cluster_down =>
         {
             vec!["chapter-still-writes"]
         }
-        ChapterKind::Unresponsive | ChapterKind::Suspected if lasts => vec!["story-all-refused"],
+        ChapterKind::Unresponsive | ChapterKind::Suspected if is_cluster_down => vec!["story-all-refused"],
         ChapterKind::Returned if took_over && !story.agreeing_masters.is_empty() => {
             vec!["chapter-still-fail"]
         }
         // In Redis: `clusterUpdateState`, CLUSTER_MAX_REJOIN_DELAY.
-        ChapterKind::Returned if !took_over && story.fault == Fault::CutOff && waits => {
+        ChapterKind::Returned if !took_over && story.fault == Fault::CutOff && is_unserved => {
             vec!["chapter-waits"]
         }
         _ => Vec::new(),
@@ -167,11 +167,11 @@ fn lacks_candidate(story: &Story) -> bool {
 }
 
 fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
-    let spare = story.slots.is_empty();
+    let has_no_slots = story.slots.is_empty();
     let is_requested = story.is_requested_at(chapter.at);
     match (chapter.kind, story.fault) {
         (ChapterKind::Unresponsive, Fault::CutOff) => "chapter-cut-off",
-        (ChapterKind::Unresponsive, _) if spare => "chapter-spare",
+        (ChapterKind::Unresponsive, _) if has_no_slots => "chapter-spare",
         (ChapterKind::Unresponsive, Fault::Died | Fault::ManualFailover) => "chapter-died",
         (ChapterKind::Unresponsive, Fault::Stopped) => "chapter-stopped",
         (ChapterKind::Unresponsive, Fault::Paused) => "chapter-paused",
@@ -184,7 +184,7 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
         }
         (ChapterKind::ManualFailover, _) => "chapter-handover-waits",
         (ChapterKind::Suspected, _) => "chapter-suspected",
-        (ChapterKind::MarkedFail, _) if spare => "chapter-agreed-spare",
+        (ChapterKind::MarkedFail, _) if has_no_slots => "chapter-agreed-spare",
         (ChapterKind::MarkedFail, _) => "chapter-agreed",
         (ChapterKind::VoteRequest, _) if story.is_forced_at(chapter.at) => "chapter-asks-forced",
         (ChapterKind::VoteRequest, Fault::ManualFailover) => "chapter-asks-handover",
@@ -199,7 +199,7 @@ fn chapter_id(story: &Story, chapter: &Chapter) -> &'static str {
         (ChapterKind::ServedAgain, _) if story.is_coordinated() => "chapter-waited",
         (ChapterKind::ServedAgain, _) => "chapter-served",
         (ChapterKind::Migrated(_), _) => "chapter-migrated",
-        (ChapterKind::Returned, _) if spare => "chapter-back-spare",
+        (ChapterKind::Returned, _) if has_no_slots => "chapter-back-spare",
         (ChapterKind::Returned, fault) => match (&story.outcome, fault) {
             (StoryOutcome::TookOver { at, .. }, Fault::ManualFailover) if *at <= chapter.at => {
                 "chapter-steps-down"

@@ -57,8 +57,8 @@ pub enum ElectionReason {
 
 impl ElectionDelay {
     /// Whether a replica that asked for votes at this moment did not wait for a delay.
-    pub(super) fn was_skipped(&self, asked: Time) -> bool {
-        self.is_ranked && (self.delay == 0 || asked < self.due_at())
+    pub(super) fn was_skipped(&self, asked_at: Time) -> bool {
+        self.is_ranked && (self.delay == 0 || asked_at < self.due_at())
     }
 
     /// The time from which it may request votes.
@@ -88,18 +88,18 @@ impl Story {
         if election.other_replicas.is_empty() {
             return Some(ElectionReason::OnlyReplica);
         }
-        let mut there =
+        let mut available =
             election.other_replicas.iter().filter(|rival| !rival.is_unavailable).peekable();
-        if there.peek().is_none() {
+        if available.peek().is_none() {
             return Some(ElectionReason::OnlyAvailable);
         }
-        let mine = election.election_delay?;
-        let turns = there.filter_map(|rival| Some((rival.node, rival.election_delay?)));
-        let (next, theirs) = turns.min_by_key(|(_, turn)| turn.due_at())?;
-        Some(match theirs.offset < mine.offset {
-            true => ElectionReason::HigherOffset(mine, next, theirs),
-            false if theirs.delay < mine.delay => ElectionReason::EarlierStart(mine, next, theirs),
-            false => ElectionReason::ShorterDelay(mine, next, theirs),
+        let own_delay = election.election_delay?;
+        let delays = available.filter_map(|rival| Some((rival.node, rival.election_delay?)));
+        let (next, next_delay) = delays.min_by_key(|(_, delay)| delay.due_at())?;
+        Some(match next_delay.offset < own_delay.offset {
+            true => ElectionReason::HigherOffset(own_delay, next, next_delay),
+            false if next_delay.delay < own_delay.delay => ElectionReason::EarlierStart(own_delay, next, next_delay),
+            false => ElectionReason::ShorterDelay(own_delay, next, next_delay),
         })
     }
 }

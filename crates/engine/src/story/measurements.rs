@@ -55,11 +55,11 @@ impl Story {
 
     /// All measurements that are known at `now`.
     pub fn measurements(&self, now: Time) -> Vec<StoryMeasurement> {
-        let mut numbers = Vec::new();
+        let mut results = Vec::new();
         let mut since = self.began;
         let mut add = |metric, at: Option<Time>| {
             if let Some(at) = at {
-                numbers.push(StoryMeasurement {
+                results.push(StoryMeasurement {
                     metric,
                     value: at.micros_since(since),
                     at: Some(at),
@@ -85,20 +85,20 @@ impl Story {
             let mut to = outage.to.unwrap_or(now);
             // Once its own slots are served, the cluster is not entirely down, although other masters may still refuse
             // for a while.
-            let own = self.outage.and_then(|own| own.to).filter(|served| outage.from < *served);
-            if let (Metric::ClusterDowntime, Some(served)) = (metric, own) {
+            let slots_back = self.outage.and_then(|slots_back| slots_back.to).filter(|served| outage.from < *served);
+            if let (Metric::ClusterDowntime, Some(served)) = (metric, slots_back) {
                 to = to.min(served);
             }
-            numbers.push(StoryMeasurement {
+            results.push(StoryMeasurement {
                 metric,
                 value: to.micros_since(outage.from),
                 at: Some(to),
             });
         }
         let writes = &self.writes;
-        let mut count = |metric, all: &[Time]| {
-            let at = all.first().copied();
-            numbers.push(StoryMeasurement { metric, value: all.len() as u64, at });
+        let mut count = |metric, times: &[Time]| {
+            let at = times.first().copied();
+            results.push(StoryMeasurement { metric, value: times.len() as u64, at });
         };
         if writes.observed_since.is_some() {
             count(Metric::Refused, &writes.refused);
@@ -112,6 +112,6 @@ impl Story {
         if writes.observed_since.is_some() && is_decided || !writes.lost.is_empty() {
             count(Metric::Lost, &writes.lost);
         }
-        numbers
+        results
     }
 }

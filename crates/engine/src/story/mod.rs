@@ -2,7 +2,7 @@
 //! replica took over.
 //!
 //! [`Stories`] incrementally reads log entries and samples of slot availability, and keeps one [`Story`] per failure,
-//! divided into steps called chapters. All parts of the UI and the command line present these same chapters; `tell`
+//! divided into steps called chapters. All parts of the UI and the command line present these same chapters; `narrator`
 //! formats them as text.
 //!
 //! Invariants: chapters are in time order; nothing is predicted; an obstacle to failover is reported as soon as it is
@@ -224,7 +224,7 @@ pub struct Story {
     pub began: Time,
     /// The slots that it owned then; none if it was a replica.
     pub slots: Vec<(Slot, Slot)>,
-    /// The slots of the servers in `with`.
+    /// The slots of the servers in `also_failed`.
     pub other_slots: Vec<(Slot, Slot)>,
     /// How many masters had slots then.
     pub masters: u32,
@@ -256,7 +256,7 @@ pub struct Story {
     known_since: Time,
     /// Each change of `outcome`, with its time.
     outcome_history: Vec<(Time, StoryOutcome)>,
-    /// Each change of `outage` and `down`, with its time.
+    /// Each change of `outage` and `cluster_outage`, with its time.
     outage_history: Vec<(Time, [Option<Outage>; 2])>,
     /// For each lost write that was recovered, the times of its loss and its recovery.
     recovered: Vec<(Time, Time)>,
@@ -278,8 +278,8 @@ impl Story {
         count_slots(&self.slots)
     }
     /// The first chapter whose kind satisfies the predicate.
-    pub fn first_chapter(&self, is: impl Fn(ChapterKind) -> bool) -> Option<&Chapter> {
-        self.chapters.iter().find(|chapter| is(chapter.kind))
+    pub fn first_chapter(&self, predicate: impl Fn(ChapterKind) -> bool) -> Option<&Chapter> {
+        self.chapters.iter().find(|chapter| predicate(chapter.kind))
     }
     /// The last election of the replica that took over, if there was one.
     pub fn winning_election(&self) -> Option<&StoryElection> {
@@ -289,8 +289,8 @@ impl Story {
     /// The masters that voted for the replica that took over.
     pub fn voters(&self) -> Vec<ContainerIx> {
         let ballots = self.winning_election().into_iter().flat_map(|election| &election.ballots);
-        let yes = ballots.filter(|ballot| ballot.denial.is_none());
-        let mut voters: Vec<ContainerIx> = yes.map(|ballot| ballot.voter).collect();
+        let granted = ballots.filter(|ballot| ballot.denial.is_none());
+        let mut voters: Vec<ContainerIx> = granted.map(|ballot| ballot.voter).collect();
         voters.arrange(Ord::cmp);
         voters.dedup();
         voters
@@ -316,12 +316,12 @@ impl Story {
     /// When its slots were served again, or it became clear that no failover is needed. `None` while the outcome is
     /// open or no replica can take over.
     pub fn settled_at(&self) -> Option<Time> {
-        let answered = self.outage.map(|outage| outage.to);
+        let outage_end = self.outage.map(|outage| outage.to);
         match self.outcome {
             StoryOutcome::Open | StoryOutcome::Stuck { .. } => None,
             StoryOutcome::NoSlots => Some(self.began),
             StoryOutcome::TookOver { at, .. } | StoryOutcome::Recovered { at } => {
-                answered.unwrap_or(Some(at)).map(|served| served.max(at))
+                outage_end.unwrap_or(Some(at)).map(|served| served.max(at))
             }
         }
     }

@@ -31,7 +31,7 @@ pub(crate) enum Audience {
     Script,
 }
 
-/// Private-use characters that mark the start of each link in a formatted message. `END` marks its end.
+/// Private-use characters that mark the start of each link in a formatted message. `LINK_END` ends it.
 const LINK_STARTS: [char; 3] = ['\u{e000}', '\u{e001}', '\u{e002}'];
 const LINK_END: char = '\u{e003}';
 
@@ -58,31 +58,31 @@ impl Narrator<'_> {
 
     /// The message arguments that most sentences of a story use.
     pub fn common_args(&self, story: &Story) -> Vec<(&'static str, Arg)> {
-        let of = (self.name)(story.node);
+        let failed_name = (self.name)(story.node);
         let by =
             match (&story.outcome, story.first_chapter(|kind| kind == ChapterKind::ManualFailover))
             {
                 (StoryOutcome::TookOver { by, .. }, _) => (self.name)(*by),
-                (_, Some(asked)) => (self.name)(asked.node),
+                (_, Some(request)) => (self.name)(request.node),
                 _ => String::new(),
             };
-        let mut fell = [&[story.node][..], &story.also_failed].concat();
-        fell.arrange(Ord::cmp);
+        let mut failed = [&[story.node][..], &story.also_failed].concat();
+        failed.arrange(Ord::cmp);
         let masters = u64::from(story.masters);
         let agreers = match &story.agreeing_masters[..] {
             [] => self.text("story-masters", &[("count", (masters / 2 + 1).into())]),
             agreed => self.masters(agreed),
         };
-        let noticed =
+        let first_suspecter =
             story.first_chapter(|kind| kind == ChapterKind::Suspected).map(|chapter| chapter.node);
         vec![
-            ("first", noticed.map(|ix| (self.name)(ix)).unwrap_or_default().into()),
+            ("first", first_suspecter.map(|ix| (self.name)(ix)).unwrap_or_default().into()),
             ("agreers", agreers.into()),
             ("voters", self.masters(&story.voters()).into()),
-            ("who", of.as_str().into()),
-            ("of", of.into()),
-            ("all", self.names(&fell).into()),
-            ("fell", fell.len().into()),
+            ("who", failed_name.as_str().into()),
+            ("of", failed_name.into()),
+            ("all", self.names(&failed).into()),
+            ("fell", failed.len().into()),
             ("by", by.into()),
             ("slots", self.slots(&story.slots).into()),
             ("masters", masters.into()),
@@ -108,19 +108,19 @@ impl Narrator<'_> {
             return last;
         }
         let first: Vec<String> = first.iter().map(|ix| (self.name)(*ix)).collect();
-        let parts = [
+        let args = [
             ("count", all.len().into()),
             ("first", first.join(", ").into()),
             ("last", last.into()),
         ];
-        self.text("story-and", &parts)
+        self.text("story-and", &args)
     }
 
     /// Formats slot ranges, such as `slots 0–5460`.
     pub fn slots(&self, all: &[(Slot, Slot)]) -> String {
-        let parts = [("count", Arg::from(count_slots(all))), ("list", ranges(all).into())];
-        let few = all.len() <= MAX_RANGES;
-        self.text(if few { "story-slots" } else { "story-many-slots" }, &parts)
+        let args = [("count", Arg::from(count_slots(all))), ("list", ranges(all).into())];
+        let is_short = all.len() <= MAX_RANGES;
+        self.text(if is_short { "story-slots" } else { "story-many-slots" }, &args)
     }
 
     /// Formats a duration given in microseconds, such as `8.1 s` or `12 ms`.
@@ -147,8 +147,8 @@ impl Narrator<'_> {
         i18n::moment(self.lang, self.zero, at)
     }
 
-    pub(super) fn text(&self, id: &str, parts: &[(&str, Arg)]) -> String {
-        text(self.lang, id, parts)
+    pub(super) fn text(&self, id: &str, args: &[(&str, Arg)]) -> String {
+        text(self.lang, id, args)
     }
 
     /// Appends a formatted message to `pieces`. The arguments named in `links` become links to points in time.
@@ -156,10 +156,10 @@ impl Narrator<'_> {
         &self,
         pieces: &mut Vec<StoryPiece>,
         id: &str,
-        parts: &[(&'static str, Arg)],
+        args: &[(&'static str, Arg)],
         links: &[(&str, Option<Time>)],
     ) {
-        let marked = |(name, part): &(&'static str, Arg)| {
+        let mark_link = |(name, part): &(&'static str, Arg)| {
             let link = links.iter().position(|(link, at)| link == name && at.is_some());
             match (part, link) {
                 (Arg::Text(text), Some(link)) => {
@@ -168,12 +168,12 @@ impl Narrator<'_> {
                 _ => (*name, part.clone()),
             }
         };
-        let parts: Vec<(&str, Arg)> = parts.iter().map(marked).collect();
-        let mut said = self.text(id, &parts);
+        let args: Vec<(&str, Arg)> = args.iter().map(mark_link).collect();
+        let mut message = self.text(id, &args);
         if !pieces.is_empty() {
-            said.insert(0, ' ');
+            message.insert(0, ' ');
         }
-        for part in said.split_inclusive(LINK_END) {
+        for part in message.split_inclusive(LINK_END) {
             let (before, link) = match part.find(LINK_STARTS) {
                 Some(at) => part.split_at(at),
                 None => (part, ""),
@@ -182,11 +182,11 @@ impl Narrator<'_> {
                 pieces.push(StoryPiece { text: before.to_owned(), at: None });
             }
             let mut letters = link.chars();
-            if let Some(place) =
+            if let Some(link_ix) =
                 letters.next().and_then(|c| LINK_STARTS.iter().position(|m| *m == c))
             {
                 let text = letters.as_str().trim_end_matches(LINK_END).to_owned();
-                pieces.push(StoryPiece { text, at: links[place].1 });
+                pieces.push(StoryPiece { text, at: links[link_ix].1 });
             }
         }
     }
@@ -194,10 +194,10 @@ impl Narrator<'_> {
 
 /// How long the elected replica waited before it asked for votes, as a selector of its message.
 fn election_delay(story: &Story) -> &'static str {
-    let turn = story
+    let scheduled = story
         .winning_election()
-        .and_then(|won| won.election_delay.filter(|turn| !turn.was_skipped(won.at)));
-    match turn.filter(|turn| !story.is_forced_at(turn.since)).map(|turn| turn.delay) {
+        .and_then(|election| election.election_delay.filter(|scheduled| !scheduled.was_skipped(election.at)));
+    match scheduled.filter(|scheduled| !story.is_forced_at(scheduled.since)).map(|scheduled| scheduled.delay) {
         None | Some(0) => "immediate",
         Some(500..=1000) => "usual",
         Some(_) => "other",

@@ -10,31 +10,31 @@ impl Story {
     /// not last.
     pub(super) fn apply_sample(
         &mut self,
-        service: &SlotAvailability,
+        availability: &SlotAvailability,
         is_temporary: bool,
         cause: EntryRef,
     ) {
         if self.first_chapter(|kind| kind == ChapterKind::ServedAgain).is_some() {
             return;
         }
-        let is_mine = |span: &&SlotSpan| {
+        let is_affected = |span: &&SlotSpan| {
             self.slots.iter().any(|(first, last)| *first <= span.last && span.first <= *last)
         };
-        let (mine, others): (Vec<&SlotSpan>, Vec<&SlotSpan>) =
-            service.spans.iter().partition(is_mine);
+        let (own_spans, others): (Vec<&SlotSpan>, Vec<&SlotSpan>) =
+            availability.spans.iter().partition(is_affected);
         let is_served = |span: &&SlotSpan| span.status == SlotStatus::Served;
-        let served = mine.iter().all(is_served);
-        let refuses = |span: &&SlotSpan| is_down(span.status) && !service.is_cut_off(span.owner);
+        let are_served = own_spans.iter().all(is_served);
+        let refuses = |span: &&SlotSpan| is_down(span.status) && !availability.is_cut_off(span.owner);
         // A cluster-wide outage begins when no other slot is served, and ends when no master refuses any more. If
         // clients cannot reach the other masters at all, none refuses, but that also counts as down.
-        let lasts = self.cluster_outage.is_some_and(|down| down.to.is_none());
-        let nobody = !others.iter().any(is_served);
-        let refused = others.iter().any(refuses) && (lasts || nobody)
-            || !served && nobody && !others.is_empty();
-        let owner = mine.first().and_then(|span| span.owner);
+        let is_cluster_down = self.cluster_outage.is_some_and(|down| down.to.is_none());
+        let none_served = !others.iter().any(is_served);
+        let is_refused = others.iter().any(refuses) && (is_cluster_down || none_served)
+            || !are_served && none_served && !others.is_empty();
+        let owner = own_spans.first().and_then(|span| span.owner);
         let before = [self.outage, self.cluster_outage];
-        update_outage(&mut self.outage, !served, cause.at);
-        update_outage(&mut self.cluster_outage, refused, cause.at);
+        update_outage(&mut self.outage, !are_served, cause.at);
+        update_outage(&mut self.cluster_outage, is_refused, cause.at);
         if before != [self.outage, self.cluster_outage] {
             self.outage_history.push((cause.at, [self.outage, self.cluster_outage]));
         }
@@ -44,7 +44,7 @@ impl Story {
             && self.cluster_outage.is_none()
             && self.outcome == StoryOutcome::Open
             && others.iter().any(refuses);
-        if self.outage.is_some() && served && !refused && !is_flagged && !is_temporary {
+        if self.outage.is_some() && are_served && !is_refused && !is_flagged && !is_temporary {
             self.add(ChapterKind::ServedAgain, owner.unwrap_or(self.node), cause);
             // The story is complete if the replaced master has already rejoined as a replica.
             self.is_complete = match self.outcome {
@@ -62,15 +62,15 @@ impl Story {
 }
 
 /// Whether a master refuses with `CLUSTERDOWN`, rather than for a reason of its own.
-fn is_down(answer: SlotStatus) -> bool {
-    matches!(answer, SlotStatus::Refused(error) if error.starts_with("CLUSTERDOWN"))
+fn is_down(status: SlotStatus) -> bool {
+    matches!(status, SlotStatus::Refused(error) if error.starts_with("CLUSTERDOWN"))
 }
 
 /// Opens or closes an outage. One that resumes is treated as never having ended.
-fn update_outage(outage: &mut Option<Outage>, out: bool, at: Time) {
+fn update_outage(outage: &mut Option<Outage>, is_out: bool, at: Time) {
     match outage {
-        None if out => *outage = Some(Outage { from: at, to: None }),
-        Some(outage) if out => outage.to = None,
+        None if is_out => *outage = Some(Outage { from: at, to: None }),
+        Some(outage) if is_out => outage.to = None,
         Some(outage) => _ = outage.to.get_or_insert(at),
         None => {}
     }

@@ -17,7 +17,7 @@ impl Story {
         &self,
         at: Time,
         servers: &ServerStates,
-        service: &SlotAvailability,
+        availability: &SlotAvailability,
         world: &World,
     ) -> Option<StoryOutcome> {
         if !matches!(self.outcome, StoryOutcome::Open | StoryOutcome::Stuck { .. })
@@ -38,7 +38,7 @@ impl Story {
                 })
             }
             _ if servers.is_active(self.node) || servers.get(self.node).will_restart => None,
-            _ => find_obstacle(at, self.node, servers, service, world),
+            _ => find_obstacle(at, self.node, servers, availability, world),
         };
         match (obstacle, &self.outcome) {
             (None, StoryOutcome::Open) => None,
@@ -55,27 +55,27 @@ impl Story {
         &self,
         at: Time,
         servers: &ServerStates,
-        service: &SlotAvailability,
+        availability: &SlotAvailability,
         world: &World,
     ) -> bool {
         self.outcome == StoryOutcome::Open
             && servers.get(self.node).failed_by.is_some()
-            && find_obstacle(at, self.node, servers, service, world).is_none()
+            && find_obstacle(at, self.node, servers, availability, world).is_none()
     }
 }
 
 fn find_obstacle(
     at: Time,
-    of: ContainerIx,
+    failed: ContainerIx,
     servers: &ServerStates,
-    service: &SlotAvailability,
+    availability: &SlotAvailability,
     world: &World,
 ) -> Option<FailoverObstacle> {
-    let replicas = servers.replicas(of);
+    let replicas = servers.replicas(failed);
     if replicas.is_empty() {
         return Some(FailoverObstacle::NoReplica);
     }
-    let masters = service.owners();
+    let masters = availability.owners();
     let needed = masters.len() as u32 / 2 + 1;
     let available = masters.iter().filter(|&&master| servers.is_active(master)).count() as u32;
     if available < needed {
@@ -85,12 +85,12 @@ fn find_obstacle(
             available,
         });
     }
-    let (able, gone): (Vec<_>, Vec<_>) =
+    let (active, inactive): (Vec<_>, Vec<_>) =
         replicas.into_iter().partition(|&ix| servers.is_active(ix));
-    if able.is_empty() {
-        return Some(FailoverObstacle::ReplicasUnavailable(gone));
+    if active.is_empty() {
+        return Some(FailoverObstacle::ReplicasUnavailable(inactive));
     }
-    let mut reasons = able.into_iter().map(|ix| replica_obstacle(at, ix, servers, world));
+    let mut reasons = active.into_iter().map(|ix| replica_obstacle(at, ix, servers, world));
     // One eligible replica is enough.
     reasons.clone().all(|why| why.is_some()).then(|| reasons.next().flatten())?
 }

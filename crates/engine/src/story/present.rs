@@ -15,7 +15,7 @@ pub fn event_summary(narrator: &Narrator<'_>, story: &Story) -> String {
 /// Whether something is wrong with a cluster. Servers that never formed one have not failed.
 pub fn has_failure(stories: &Stories, diagnosis: &Diagnosis, now: Time) -> bool {
     let was_up = 1 < edges_until(stories, now).len()
-        || stories.first_sample.as_ref().is_some_and(|service| 0 < service.up());
+        || stories.first_sample.as_ref().is_some_and(|availability| 0 < availability.up());
     diagnosis.causes().any(|cause| was_up || *cause != Cause::NotCreated)
 }
 
@@ -38,6 +38,7 @@ pub fn ongoing_outage_text(
     (0 < count).then(|| narrator.text(id, &args))
 }
 
+/// The times up to `now` at which an outage began or ended, alternately.
 fn edges_until(stories: &Stories, now: Time) -> &[Time] {
     &stories.outage_edges[..stories.outage_edges.partition_point(|at| *at <= now)]
 }

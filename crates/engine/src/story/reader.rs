@@ -57,23 +57,23 @@ impl Stories {
     /// The stories to show, with their indices. A server without slots that fails at the same time as a master, as in a
     /// shared power loss or partition, gets no story of its own.
     pub fn visible(&self) -> impl Iterator<Item = (usize, &Story)> {
-        let is_told = |(_, story): &(usize, &Story)| {
-            let beside = |other: &Story| other.began == story.began && !other.slots.is_empty();
-            !story.slots.is_empty() || !self.all().any(beside)
+        let is_shown = |(_, story): &(usize, &Story)| {
+            let is_simultaneous_master = |other: &Story| other.began == story.began && !other.slots.is_empty();
+            !story.slots.is_empty() || !self.all().any(is_simultaneous_master)
         };
-        self.all().enumerate().filter(is_told)
+        self.all().enumerate().filter(is_shown)
     }
 
     /// Reads the entries and samples that were added since the last call. `world` maps node IDs to containers.
-    pub fn read(&mut self, world: &World, log: &[Entry], services: &[(Time, SlotAvailability)]) {
-        self.read_with(world, world.history(), log, services);
+    pub fn read(&mut self, world: &World, log: &[Entry], samples: &[(Time, SlotAvailability)]) {
+        self.read_with(world, world.history(), log, samples);
     }
 
     /// Reads the cursor's branch up to its horizon, wherever the cursor is.
     pub fn read_branch(&mut self, timeline: &Timeline) {
         let branch = timeline.current_branch();
-        let (history, services) = (timeline.history_of(branch), timeline.availability_of(branch));
-        self.read_with(timeline.world(), history, timeline.whole_log(), services);
+        let (history, samples) = (timeline.history_of(branch), timeline.availability_of(branch));
+        self.read_with(timeline.world(), history, timeline.whole_log(), samples);
     }
 
     fn read_with(
@@ -81,23 +81,23 @@ impl Stories {
         world: &World,
         history: &History,
         log: &[Entry],
-        services: &[(Time, SlotAvailability)],
+        samples: &[(Time, SlotAvailability)],
     ) {
         // If the last sample is gone, because an action was undone at the same time, start over.
-        let is_there = |seen: &Arc<(Time, SlotAvailability)>| {
-            services.binary_search_by_key(&seen.0, |s| s.0).is_ok()
+        let still_exists = |last: &Arc<(Time, SlotAvailability)>| {
+            samples.binary_search_by_key(&last.0, |s| s.0).is_ok()
         };
-        if !self.last_sample.as_ref().is_none_or(is_there) {
+        if !self.last_sample.as_ref().is_none_or(still_exists) {
             *self = Stories::default();
         }
-        if let (None, Some((_, first))) = (&self.first_sample, services.first()) {
+        if let (None, Some((_, first))) = (&self.first_sample, samples.first()) {
             self.first_sample = Some(Arc::new(first.clone()));
         }
-        let fresh = log.partition_point(|entry| Some(entry.id) <= self.last_entry);
-        let mut entries = log[fresh..].iter().peekable();
-        let known = self.last_sample.clone();
-        let first = known.as_ref().map_or(0, |seen| services.partition_point(|s| s.0 < seen.0));
-        for sample in services[first..].iter().filter(|sample| known.as_deref() != Some(*sample)) {
+        let first_unread = log.partition_point(|entry| Some(entry.id) <= self.last_entry);
+        let mut entries = log[first_unread..].iter().peekable();
+        let last_read = self.last_sample.clone();
+        let first = last_read.as_ref().map_or(0, |last| samples.partition_point(|s| s.0 < last.0));
+        for sample in samples[first..].iter().filter(|sample| last_read.as_deref() != Some(*sample)) {
             while let Some(entry) = entries.next_if(|entry| entry.at <= sample.0) {
                 self.read_entry(world, history, entry);
             }
@@ -121,8 +121,8 @@ impl Stories {
         let cause = EntryRef { at: entry.at, entry: entry.id };
         match (&entry.kind, entry.source) {
             (EntryKind::Action(action), _) => return self.read_action(world, action, cause),
-            (EntryKind::Container(life), EntrySource::Container(ix)) => {
-                self.read_container_event(ix, *life, cause)
+            (EntryKind::Container(event), EntrySource::Container(ix)) => {
+                self.read_container_event(ix, *event, cause)
             }
             (EntryKind::Server(fact), EntrySource::Container(ix)) => {
                 self.read_server_event(world, ix, fact, cause)
@@ -160,27 +160,27 @@ impl Stories {
 
     /// Reads the next sample of slot availability. Call it after all entries with the same time.
     pub fn add_sample(&mut self, world: &World, sample: &(Time, SlotAvailability)) {
-        let (at, service) = sample;
+        let (at, availability) = sample;
         let before = self.last_sample.replace(Arc::new(sample.clone()));
         let cause = EntryRef { at: *at, entry: self.last_entry.unwrap_or(EntryId(0)) };
         self.outage_edges.pop_if(|last| last == at);
-        if (service.up() < u32::from(Slot::COUNT)) != (self.outage_edges.len() % 2 == 1) {
+        if (availability.up() < u32::from(Slot::COUNT)) != (self.outage_edges.len() % 2 == 1) {
             self.outage_edges.push(*at);
         }
-        self.note_cut_off(service, before.as_deref(), cause);
-        self.note_unresponsive(service, before.as_deref(), cause);
-        self.update_outages(world, service, cause);
+        self.note_cut_off(availability, before.as_deref(), cause);
+        self.note_unresponsive(availability, before.as_deref(), cause);
+        self.update_outages(world, availability, cause);
         self.reassess_outcomes(world, *at);
     }
 
-    fn update_outages(&mut self, world: &World, service: &SlotAvailability, cause: EntryRef) {
+    fn update_outages(&mut self, world: &World, availability: &SlotAvailability, cause: EntryRef) {
         for story in
             self.list.iter_mut().filter(|story| !story.is_complete && !story.slots.is_empty())
         {
             // A master that finds no peer serves only until the node timeout.
             let is_temporary = self.servers.get(story.node).has_stale_addresses
-                || story.is_election_due(cause.at, &self.servers, service, world);
-            Arc::make_mut(story).apply_sample(service, is_temporary, cause);
+                || story.is_election_due(cause.at, &self.servers, availability, world);
+            Arc::make_mut(story).apply_sample(availability, is_temporary, cause);
         }
     }
 
@@ -188,8 +188,8 @@ impl Stories {
     /// announced address stays.
     #[inline(never)]
     fn note_new_addresses(&mut self, world: &World, nodes: &[ContainerIx]) {
-        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first_sample.as_deref());
-        let masters = seen.map(SlotAvailability::owners).unwrap_or_default();
+        let latest = self.last_sample.as_ref().map(|latest| &latest.1).or(self.first_sample.as_deref());
+        let masters = latest.map(SlotAvailability::owners).unwrap_or_default();
         let is_member = |ix: &ContainerIx| {
             let server = self.servers.get(*ix);
             server.up && (masters.contains(ix) || server.master.is_some())
@@ -202,35 +202,35 @@ impl Stories {
 
     fn note_peer_found(&mut self, world: &World, ix: ContainerIx, cause: EntryRef) {
         if std::mem::take(&mut self.servers.get_mut(ix).has_stale_addresses)
-            && let Some(seen) = self.last_sample.clone()
+            && let Some(sample) = self.last_sample.clone()
         {
-            self.update_outages(world, &seen.1, cause);
+            self.update_outages(world, &sample.1, cause);
         }
     }
 
     /// Clears a `FAIL` flag and rechecks the outages. Without `cluster-require-full-coverage` this does not change
     /// availability, so no new sample follows.
     fn clear_fail(&mut self, world: &World, peer: ContainerIx, by: ContainerIx, cause: EntryRef) {
-        if self.servers.get_mut(peer).failed_by.take_if(|own| *own == by).is_some()
-            && let Some(seen) = self.last_sample.clone()
+        if self.servers.get_mut(peer).failed_by.take_if(|it| *it == by).is_some()
+            && let Some(sample) = self.last_sample.clone()
         {
-            self.update_outages(world, &seen.1, cause);
+            self.update_outages(world, &sample.1, cause);
         }
     }
 
     /// Reassesses, for each open story, whether a replica can take over.
     fn reassess_outcomes(&mut self, world: &World, at: Time) {
-        let Some(seen) = self.last_sample.clone() else { return };
+        let Some(sample) = self.last_sample.clone() else { return };
         for story in self.list.iter_mut().filter(|story| !story.is_complete) {
-            if let Some(outcome) = story.reassess(at, &self.servers, &seen.1, world) {
+            if let Some(outcome) = story.reassess(at, &self.servers, &sample.1, world) {
                 Arc::make_mut(story).set_outcome(outcome, at);
             }
         }
     }
 
-    fn read_container_event(&mut self, ix: ContainerIx, life: ContainerEvent, cause: EntryRef) {
+    fn read_container_event(&mut self, ix: ContainerIx, event: ContainerEvent, cause: EntryRef) {
         let server = self.servers.get_mut(ix);
-        match life {
+        match event {
             ContainerEvent::Ready => {
                 (server.up, server.paused, server.will_restart) = (true, false, false);
                 (server.is_synced, server.is_data_too_old, server.link_down_since) =
@@ -240,7 +240,7 @@ impl Stories {
             ContainerEvent::Exited(_) | ContainerEvent::PowerLost => {
                 (server.up, server.paused, server.will_restart) = (false, false, false);
                 self.servers.note_exit(ix);
-                let is_graceful = matches!(life, ContainerEvent::Exited(0 | 143));
+                let is_graceful = matches!(event, ContainerEvent::Exited(0 | 143));
                 let fault = if is_graceful { Fault::Stopped } else { Fault::Died };
                 self.begin(ix, fault, cause);
             }
@@ -275,12 +275,12 @@ impl Stories {
         &mut self,
         world: &World,
         ix: ContainerIx,
-        fact: &ServerEvent,
+        event: &ServerEvent,
         cause: EntryRef,
     ) {
-        let who = |id: &NodeId| world.container_of_any_id(*id);
+        let container_of = |id: &NodeId| world.container_of_any_id(*id);
         self.servers.find_master(world, ix);
-        match fact {
+        match event {
             ServerEvent::SyncStarted { master } => {
                 self.servers.set_master(world, ix, Some(*master))
             }
@@ -298,31 +298,31 @@ impl Stories {
                 (server.is_synced, server.is_data_too_old) = (false, false);
                 self.servers.set_master(world, ix, Some(*master));
                 self.note_demotion(ix, cause);
-                if let (ReplicaReason::Migrated, Some(master)) = (why, who(master)) {
+                if let (ReplicaReason::Migrated, Some(master)) = (why, container_of(master)) {
                     self.note_migration(ix, master, cause);
                 }
             }
             ServerEvent::Pfail { peer } => {
-                if let Some(peer) = who(peer).filter(|_| self.servers.is_active(ix)) {
+                if let Some(peer) = container_of(peer).filter(|_| self.servers.is_active(ix)) {
                     let timeout =
-                        config(world, ix).map_or(Millis(0), |own| own.cluster_node_timeout);
+                        config(world, ix).map_or(Millis(0), |it| it.cluster_node_timeout);
                     let EntryRef { at, entry } = cause;
                     self.note_pfail(peer, Suspicion { by: ix, at, entry, timeout });
                 }
             }
             ServerEvent::PfailCleared { peer } | ServerEvent::FailCleared { peer, .. } => {
-                if let Some(peer) = who(peer) {
+                if let Some(peer) = container_of(peer) {
                     self.servers.clear_suspicion(peer, ix);
                     self.clear_fail(world, peer, ix, cause);
                 }
             }
             ServerEvent::FailureReported { peer, by } => {
-                if let (Some(peer), Some(by)) = (who(peer), who(by)) {
+                if let (Some(peer), Some(by)) = (container_of(peer), container_of(by)) {
                     self.servers.add_report(peer, ix, by);
                 }
             }
             ServerEvent::Fail { peer, reports, .. } => {
-                if let Some(peer) = who(peer) {
+                if let Some(peer) = container_of(peer) {
                     self.note_fail(peer, ix, *reports, config(world, ix), cause);
                 }
             }
@@ -335,7 +335,7 @@ impl Stories {
             }
             ServerEvent::ManualTimedOut => self.note_manual_timeout(ix, cause),
             ServerEvent::Promoted { .. } => self.note_promotion(world, ix, cause),
-            _ => self.vote(world, ix, fact, cause),
+            _ => self.vote(world, ix, event, cause),
         }
     }
 
@@ -350,6 +350,6 @@ impl Stories {
 
 /// A server's current configuration, or the one in its spec if it is not running.
 pub(super) fn config(world: &World, ix: ContainerIx) -> Option<&Config> {
-    let started = &world.server(ix)?.config;
-    Some(world.node(ix).map_or(started, |node| node.config()))
+    let initial = &world.server(ix)?.config;
+    Some(world.node(ix).map_or(initial, |node| node.config()))
 }

@@ -20,9 +20,9 @@ pub(super) enum Tense {
 impl Narrator<'_> {
     /// Explains why this replica took over rather than another. Empty if none did, or the user chose it.
     pub fn reason(&self, story: &Story) -> String {
-        let Some(won) = story.winning_election() else { return String::new() };
-        let mut description = self.election_order(story, won, Tense::Past);
-        for refusal in self.vote_refusals(story, won.candidate) {
+        let Some(election) = story.winning_election() else { return String::new() };
+        let mut description = self.election_order(story, election, Tense::Past);
+        for refusal in self.vote_refusals(story, election.candidate) {
             description = format!("{description} {refusal}");
         }
         description.trim().to_owned()
@@ -44,10 +44,10 @@ impl Narrator<'_> {
             (ElectionReason::HigherOffset(..), Tense::Past) => "won-by-data",
             (ElectionReason::HigherOffset(..), Tense::Present) => "won-by-data.now",
             (
-                ElectionReason::ShorterDelay(mine, _, theirs)
-                | ElectionReason::EarlierStart(mine, _, theirs),
+                ElectionReason::ShorterDelay(own_delay, _, other_delay)
+                | ElectionReason::EarlierStart(own_delay, _, other_delay),
                 _,
-            ) if mine.is_ranked && mine.rank < theirs.rank => "won-by-id",
+            ) if own_delay.is_ranked && own_delay.rank < other_delay.rank => "won-by-id",
             (ElectionReason::ShorterDelay(..), Tense::Past) => "won-by-luck",
             (ElectionReason::ShorterDelay(..), Tense::Present) => "won-by-luck.now",
             (ElectionReason::EarlierStart(..), Tense::Past) => "won-by-chance",
@@ -56,23 +56,23 @@ impl Narrator<'_> {
             (ElectionReason::OtherAlreadyWon(_), _) => "won-already",
         };
         let name = |ix: ContainerIx| Arg::from((self.name)(ix));
-        let mut parts = vec![("by", name(election.candidate)), ("of", name(story.node))];
-        if let ElectionReason::HigherOffset(mine, other, theirs)
-        | ElectionReason::ShorterDelay(mine, other, theirs)
-        | ElectionReason::EarlierStart(mine, other, theirs) = reason
+        let mut args = vec![("by", name(election.candidate)), ("of", name(story.node))];
+        if let ElectionReason::HigherOffset(own_delay, other, other_delay)
+        | ElectionReason::ShorterDelay(own_delay, other, other_delay)
+        | ElectionReason::EarlierStart(own_delay, other, other_delay) = reason
         {
-            parts.extend(numbers(["delay", "rank", "offset"], mine));
-            parts.extend(numbers(["other-delay", "other-rank", "other-offset"], theirs));
-            parts.push(("other", name(other)));
+            args.extend(numbers(["delay", "rank", "offset"], own_delay));
+            args.extend(numbers(["other-delay", "other-rank", "other-offset"], other_delay));
+            args.push(("other", name(other)));
         }
         if let ElectionReason::OtherFailed(other) | ElectionReason::OtherAlreadyWon(other) = reason
         {
-            parts.push(("other", name(other)));
+            args.push(("other", name(other)));
         }
-        let description = self.text(id, &parts);
+        let description = self.text(id, &args);
         let delay = match election.election_delay {
-            Some(turn) if turn.was_skipped(election.at) => "won-without-delay",
-            Some(turn) if turn.is_ranked && turn.offset == 0 => "won-with-empty-stream",
+            Some(scheduled) if scheduled.was_skipped(election.at) => "won-without-delay",
+            Some(scheduled) if scheduled.is_ranked && scheduled.offset == 0 => "won-with-empty-stream",
             _ => return description,
         };
         format!("{description} {}", self.text(delay, &[]))
@@ -84,42 +84,43 @@ impl Narrator<'_> {
         type Why = (Denial, Option<ContainerIx>);
         let mut reasons: Vec<(Why, Vec<ContainerIx>)> = Vec::new();
         let voters = story.voters();
-        let own = story.elections.iter().filter(|election| election.candidate == candidate);
-        for Ballot { voter, denial, voted_for, .. } in own.flat_map(|election| &election.ballots) {
+        let elections = story.elections.iter().filter(|election| election.candidate == candidate);
+        for Ballot { voter, denial, voted_for, .. } in elections.flat_map(|election| &election.ballots) {
             let Some(why) = denial.map(|denial| (denial, *voted_for)) else { continue };
             // A master without slots has no vote, so its refusal is not mentioned.
             if why.0 == Denial::NoSlots || voted_for.is_none() && voters.contains(voter) {
                 continue;
             }
             match reasons.iter_mut().find(|(other, _)| *other == why) {
-                Some((_, all)) if all.contains(voter) => {}
-                Some((_, all)) => all.push(*voter),
+                Some((_, refusers)) if refusers.contains(voter) => {}
+                Some((_, refusers)) => refusers.push(*voter),
                 None => reasons.push((why, vec![*voter])),
             }
         }
-        let say = |((why, voted_for), mut all): (Why, Vec<ContainerIx>)| {
-            all.arrange(Ord::cmp);
-            let who = self.masters(&all);
-            let mut parts = vec![("who", Arg::from(who.as_str()))];
+        let sentence = |((why, voted_for), mut refusers): (Why, Vec<ContainerIx>)| {
+            refusers.arrange(Ord::cmp);
+            let who = self.masters(&refusers);
+            let mut args = vec![("who", Arg::from(who.as_str()))];
             match (why, voted_for) {
                 (Denial::AlreadyVoted { epoch }, Some(other)) => {
-                    parts.push(("epoch", epoch.0.into()));
-                    parts.push(("other", (self.name)(other).into()));
-                    self.text("won-voted-before", &parts)
+                    args.push(("epoch", epoch.0.into()));
+                    args.push(("other", (self.name)(other).into()));
+                    self.text("won-voted-before", &args)
                 }
                 _ => {
-                    parts.push(("why", self.denial(&who, why).into()));
-                    self.text("won-without", &parts)
+                    args.push(("why", self.denial(&who, why).into()));
+                    self.text("won-without", &args)
                 }
             }
         };
-        reasons.into_iter().map(say).collect()
+        reasons.into_iter().map(sentence).collect()
     }
 }
 
+/// A replica's election delay, rank and offset as message arguments with the given names.
 fn numbers(
     [delay, rank, offset]: [&'static str; 3],
-    turn: ElectionDelay,
+    scheduled: ElectionDelay,
 ) -> [(&'static str, Arg); 3] {
-    [(delay, turn.delay.into()), (rank, u64::from(turn.rank).into()), (offset, turn.offset.into())]
+    [(delay, scheduled.delay.into()), (rank, u64::from(scheduled.rank).into()), (offset, scheduled.offset.into())]
 }

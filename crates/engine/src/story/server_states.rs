@@ -92,9 +92,9 @@ impl ServerStates {
         server.up && !server.paused && !self.cut_off.contains(&ix)
     }
     /// The replicas of a master, in container order.
-    pub(super) fn replicas(&self, of: ContainerIx) -> Vec<ContainerIx> {
-        let copies = self.servers.iter().filter(|(_, server)| server.master == Some(of));
-        copies.map(|(ix, _)| *ix).collect()
+    pub(super) fn replicas(&self, master: ContainerIx) -> Vec<ContainerIx> {
+        let replicas = self.servers.iter().filter(|(_, server)| server.master == Some(master));
+        replicas.map(|(ix, _)| *ix).collect()
     }
     /// The other replicas of a candidate's master, each with its election delay if it has scheduled one since `began`.
     pub(super) fn other_replicas(&self, candidate: ContainerIx, began: Time) -> Vec<OtherReplica> {
@@ -102,56 +102,56 @@ impl ServerStates {
         let others = self.replicas(master).into_iter().filter(|ix| *ix != candidate);
         let rival = |node| OtherReplica {
             node,
-            election_delay: self.get(node).election_delay.filter(|turn| began <= turn.since),
+            election_delay: self.get(node).election_delay.filter(|delay| began <= delay.since),
             is_unavailable: !self.is_active(node),
         };
         others.map(rival).collect()
     }
-    pub(super) fn suspects(&mut self, whom: ContainerIx, suspicion: Suspicion) {
-        self.suspicions.entry(whom).or_default().push(suspicion);
+    pub(super) fn suspects(&mut self, subject: ContainerIx, suspicion: Suspicion) {
+        self.suspicions.entry(subject).or_default().push(suspicion);
     }
-    pub(super) fn clear_suspicion(&mut self, whom: ContainerIx, by: ContainerIx) {
-        if let Some(all) = self.suspicions.get_mut(&whom) {
+    pub(super) fn clear_suspicion(&mut self, subject: ContainerIx, by: ContainerIx) {
+        if let Some(all) = self.suspicions.get_mut(&subject) {
             all.retain(|suspicion| suspicion.by != by);
         }
-        if let Some(all) = self.reports.get_mut(&whom) {
+        if let Some(all) = self.reports.get_mut(&subject) {
             all.retain(|(_, reporter)| *reporter != by);
         }
     }
-    /// Records that the node `to` received a failure report about `whom` from the master `by`.
-    pub(super) fn add_report(&mut self, whom: ContainerIx, to: ContainerIx, by: ContainerIx) {
-        self.reports.entry(whom).or_default().push((to, by));
+    /// Records that the node `to` received a failure report about `subject` from the master `by`.
+    pub(super) fn add_report(&mut self, subject: ContainerIx, to: ContainerIx, by: ContainerIx) {
+        self.reports.entry(subject).or_default().push((to, by));
     }
-    /// The `count` masters whose reports led `judge` to mark `whom` as `FAIL`.
+    /// The `count` masters whose reports led `marker` to mark `subject` as `FAIL`.
     pub(super) fn agreeing_masters(
         &self,
-        whom: ContainerIx,
-        judge: ContainerIx,
+        subject: ContainerIx,
+        marker: ContainerIx,
         count: u32,
         may_report: &dyn Fn(ContainerIx) -> bool,
     ) -> Vec<ContainerIx> {
-        let mut all = Vec::from_iter(may_report(judge).then_some(judge));
-        for (to, by) in self.reports.get(&whom).into_iter().flatten().rev() {
-            if *to == judge && !all.contains(by) {
-                all.push(*by);
+        let mut masters = Vec::from_iter(may_report(marker).then_some(marker));
+        for (to, by) in self.reports.get(&subject).into_iter().flatten().rev() {
+            if *to == marker && !masters.contains(by) {
+                masters.push(*by);
             }
         }
         // A report expires without a log entry when its sender no longer renews it.
-        all.arrange_by(|ix| *ix != judge && !(may_report(*ix) && self.is_active(*ix)));
-        all.truncate(count as usize);
-        all.arrange(Ord::cmp);
-        all
+        masters.arrange_by(|ix| *ix != marker && !(may_report(*ix) && self.is_active(*ix)));
+        masters.truncate(count as usize);
+        masters.arrange(Ord::cmp);
+        masters
     }
     /// Discards the `FAIL` flags and failure reports of a server whose process has exited.
-    pub(super) fn note_exit(&mut self, gone: ContainerIx) {
+    pub(super) fn note_exit(&mut self, exited: ContainerIx) {
         for server in self.servers.values_mut() {
-            server.failed_by.take_if(|by| *by == gone);
+            server.failed_by.take_if(|by| *by == exited);
         }
-        for all in self.reports.values_mut() {
-            all.retain(|(to, by)| *to != gone && *by != gone);
+        for reports in self.reports.values_mut() {
+            reports.retain(|(to, by)| *to != exited && *by != exited);
         }
     }
-    pub(super) fn first_suspicion(&self, whom: ContainerIx) -> Option<Suspicion> {
-        self.suspicions.get(&whom)?.first().copied()
+    pub(super) fn first_suspicion(&self, subject: ContainerIx) -> Option<Suspicion> {
+        self.suspicions.get(&subject)?.first().copied()
     }
 }

@@ -42,7 +42,7 @@ impl Narrator<'_> {
 
     fn opening_for(&self, audience: Audience, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
-        let began = match story.fault {
+        let id = match story.fault {
             Fault::Died => "story-died",
             Fault::Stopped => "story-stopped",
             Fault::Paused if audience == Audience::Script => "script-story-paused",
@@ -54,26 +54,26 @@ impl Narrator<'_> {
             Fault::Unresponsive => "story-unheard",
             Fault::ManualFailover => "story-handover",
         };
-        let mut parts = self.common_args(story);
-        parts.push(("at", self.moment(story.began).into()));
-        self.append_message(&mut pieces, began, &parts, &[("at", Some(story.began))]);
+        let mut args = self.common_args(story);
+        args.push(("at", self.moment(story.began).into()));
+        self.append_message(&mut pieces, id, &args, &[("at", Some(story.began))]);
         if story.all_addresses_changed {
-            self.append_message(&mut pieces, "story-all-moved", &parts, &[]);
+            self.append_message(&mut pieces, "story-all-moved", &args, &[]);
         }
         // If the majority side cannot replace it either, the reason is given instead.
-        let stuck = story.had_outcome(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
-        if story.fault == Fault::CutOff && !story.slots.is_empty() && !stuck {
-            self.append_message(&mut pieces, "story-side", &parts, &[]);
+        let was_stuck = story.had_outcome(|outcome| matches!(outcome, StoryOutcome::Stuck { .. }));
+        if story.fault == Fault::CutOff && !story.slots.is_empty() && !was_stuck {
+            self.append_message(&mut pieces, "story-side", &args, &[]);
             if story.first_late_loss.is_some() && !story.writes.lost.is_empty() {
-                self.append_message(&mut pieces, "story-side-lost", &parts, &[]);
+                self.append_message(&mut pieces, "story-side-lost", &args, &[]);
             }
         }
         if let Some(at) = story.request_timed_out {
-            let parts = [("at", self.moment(at).into())];
+            let args = [("at", self.moment(at).into())];
             self.append_message(
                 &mut pieces,
                 "story-request-timed-out",
-                &parts,
+                &args,
                 &[("at", Some(at))],
             );
         }
@@ -87,17 +87,17 @@ impl Narrator<'_> {
 
     /// Appends which nodes detected the failure, agreed on it and won the election, and how long each step took.
     fn failover_steps(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
-        let numbers = story.measurements(self.now);
-        let found = |measure| numbers.iter().find(|number| number.metric == measure);
+        let measurements = story.measurements(self.now);
+        let found = |metric| measurements.iter().find(|measurement| measurement.metric == metric);
         let names = [
             (Metric::DetectionTime, "noticed"),
             (Metric::AgreementTime, "agreed"),
             (Metric::ElectionTime, "elected"),
         ];
-        let known = names.map(|(measure, name)| (name, found(measure)));
+        let known = names.map(|(metric, name)| (name, found(metric)));
         // If the story begins with the first `PFAIL`, that node has already been named.
-        let at_once = known[0].1.is_some_and(|number| number.value == 0);
-        let id = match known.map(|(_, number)| number.is_some()) {
+        let at_once = known[0].1.is_some_and(|measurement| measurement.value == 0);
+        let id = match known.map(|(_, measurement)| measurement.is_some()) {
             [_, true, true] if at_once && !story.voters().is_empty() => "story-elected-at-once",
             [_, true, false] if at_once => "story-agreed-at-once",
             [_, false, false] if at_once => return,
@@ -108,39 +108,39 @@ impl Narrator<'_> {
             [true, false, false] => "story-noticed",
             [false, _, false] => return,
         };
-        let mut parts = self.common_args(story);
+        let mut args = self.common_args(story);
         let mut links = Vec::new();
-        for (name, number) in known {
-            let Some(StoryMeasurement { value, at, .. }) = number else { continue };
-            parts.push((name, self.duration(*value).into()));
+        for (name, measurement) in known {
+            let Some(StoryMeasurement { value, at, .. }) = measurement else { continue };
+            args.push((name, self.duration(*value).into()));
             links.push((name, *at));
         }
-        self.append_message(pieces, id, &parts, &links);
+        self.append_message(pieces, id, &args, &links);
     }
 
     /// Appends the outage, and the counts of affected writes.
     fn append_impact(&self, story: &Story, pieces: &mut Vec<StoryPiece>) {
-        let numbers = story.measurements(self.now);
-        let found = |measure| numbers.iter().find(|number| number.metric == measure);
-        if let (Some(number), Some(outage)) = (found(Metric::SlotDowntime), story.outage) {
-            let begins = number.value < JUST_BEGUN_US;
+        let measurements = story.measurements(self.now);
+        let found = |metric| measurements.iter().find(|measurement| measurement.metric == metric);
+        if let (Some(measurement), Some(outage)) = (found(Metric::SlotDowntime), story.outage) {
+            let has_just_begun = measurement.value < JUST_BEGUN_US;
             let id = match (outage.to.is_some(), story.slots.len() <= MAX_RANGES) {
                 (true, _) if story.is_coordinated() => "story-waited",
                 (false, _) if story.is_coordinated() => "story-waits",
                 (true, true) => "story-outage",
                 (true, false) => "story-outage-many",
-                (false, true) if begins => "story-outage-begins",
-                (false, false) if begins => "story-outage-begins-many",
+                (false, true) if has_just_begun => "story-outage-begins",
+                (false, false) if has_just_begun => "story-outage-begins-many",
                 (false, true) => "story-outage-lasts",
                 (false, false) => "story-outage-lasts-many",
             };
-            let parts = [
+            let args = [
                 ("slots", self.slots(&story.slots).into()),
                 ("count", Arg::from(story.slot_count())),
                 ("list", ranges(&story.slots).into()),
-                ("span", self.duration(number.value).into()),
+                ("span", self.duration(measurement.value).into()),
             ];
-            self.append_message(pieces, id, &parts, &[("span", number.at)]);
+            self.append_message(pieces, id, &args, &[("span", measurement.at)]);
             self.append_cluster_outage(
                 story,
                 outage.to.is_some(),
@@ -148,18 +148,18 @@ impl Narrator<'_> {
                 pieces,
             );
         }
-        self.append_writes(story, &numbers, pieces);
+        self.append_writes(story, &measurements, pieces);
     }
 
     /// Appends how many writes failed or were lost.
     fn append_writes(
         &self,
         story: &Story,
-        numbers: &[StoryMeasurement],
+        measurements: &[StoryMeasurement],
         pieces: &mut Vec<StoryPiece>,
     ) {
         let [refused, unanswered, lost] = [Metric::Refused, Metric::Unanswered, Metric::Lost]
-            .map(|measure| numbers.iter().find(|it| it.metric == measure).map(|it| it.value));
+            .map(|metric| measurements.iter().find(|it| it.metric == metric).map(|it| it.value));
         let id = match (refused, lost) {
             (None, None) => return,
             // The master that failed with this replica has the counts.
@@ -168,11 +168,11 @@ impl Narrator<'_> {
             (Some(_), None) => "story-writes-so-far",
             (Some(_), Some(_)) => "story-writes",
         };
-        let parts = [("refused", refused), ("unanswered", unanswered), ("lost", lost)];
+        let args = [("refused", refused), ("unanswered", unanswered), ("lost", lost)];
         self.append_message(
             pieces,
             id,
-            &parts.map(|(name, count)| (name, count.unwrap_or(0).into())),
+            &args.map(|(name, count)| (name, count.unwrap_or(0).into())),
             &[],
         );
         if !story.other_slots.is_empty() {
@@ -187,45 +187,45 @@ impl Narrator<'_> {
     fn append_cluster_outage(
         &self,
         story: &Story,
-        served: bool,
-        number: Option<&StoryMeasurement>,
+        is_served: bool,
+        measurement: Option<&StoryMeasurement>,
         pieces: &mut Vec<StoryPiece>,
     ) {
-        let (Some(down), Some(number)) = (story.cluster_outage, number) else { return };
-        let id = match (down.to.is_some(), served) {
+        let (Some(down), Some(measurement)) = (story.cluster_outage, measurement) else { return };
+        let id = match (down.to.is_some(), is_served) {
             (true, _) => "story-all-were-refused",
             (false, true) => "story-others-refused",
             (false, false) => "story-all-refused",
         };
-        let parts = [("span", Arg::from(self.duration(number.value)))];
-        self.append_message(pieces, id, &parts, &[("span", number.at)]);
+        let args = [("span", Arg::from(self.duration(measurement.value)))];
+        self.append_message(pieces, id, &args, &[("span", measurement.at)]);
     }
 
     /// A sentence saying that the failed server is back, and in which role. Empty until it is.
     pub fn return_sentence(&self, story: &Story) -> Vec<StoryPiece> {
         let mut pieces = Vec::new();
-        let replaced = match story.outcome {
+        let replaced_at = match story.outcome {
             StoryOutcome::TookOver { at, .. } => Some(at),
             _ => None,
         };
         let is_back = |chapter: &&Chapter| {
-            chapter.kind == ChapterKind::Returned && replaced.is_none_or(|at| at <= chapter.at)
+            chapter.kind == ChapterKind::Returned && replaced_at.is_none_or(|at| at <= chapter.at)
         };
         let Some(back) = story.chapters.iter().rfind(is_back).map(|chapter| chapter.at) else {
             return pieces;
         };
-        let noticed = story.first_chapter(|kind| kind == ChapterKind::Suspected).is_some();
+        let was_suspected = story.first_chapter(|kind| kind == ChapterKind::Suspected).is_some();
         let id = match (&story.outcome, story.fault) {
             (StoryOutcome::TookOver { .. }, _) => "story-returned-replica",
             (StoryOutcome::NoSlots, _) => "story-returned-spare",
             (_, Fault::Unreachable) => "story-reached-again",
-            _ if noticed => "story-returned",
+            _ if was_suspected => "story-returned",
             _ => "story-returned-unnoticed",
         };
-        let mut parts = self.common_args(story);
-        parts.push(("back", self.moment(back).into()));
-        parts.push(("span", self.duration(back.micros_since(story.began)).into()));
-        self.append_message(&mut pieces, id, &parts, &[("back", Some(back)), ("span", Some(back))]);
+        let mut args = self.common_args(story);
+        args.push(("back", self.moment(back).into()));
+        args.push(("span", self.duration(back.micros_since(story.began)).into()));
+        self.append_message(&mut pieces, id, &args, &[("back", Some(back)), ("span", Some(back))]);
         pieces
     }
 
@@ -271,28 +271,28 @@ impl Narrator<'_> {
     /// Formats an obstacle to failover, such as `7004 has no copy yet`.
     fn obstacle(&self, why: &FailoverObstacle) -> String {
         let replica = |ix: &ContainerIx| vec![("replica", Arg::from((self.name)(*ix)))];
-        let (id, parts) = match why {
+        let (id, args) = match why {
             FailoverObstacle::NoReplica => ("stuck-no-replica", Vec::new()),
             FailoverObstacle::ReplicasUnavailable(all) => {
                 let names: Vec<String> = all.iter().map(|ix| (self.name)(*ix)).collect();
-                let parts = vec![("count", all.len().into()), ("list", names.join(", ").into())];
-                ("stuck-replicas-gone", parts)
+                let args = vec![("count", all.len().into()), ("list", names.join(", ").into())];
+                ("stuck-replicas-gone", args)
             }
             FailoverObstacle::NeverSynced(ix) => ("stuck-no-copy-yet", replica(ix)),
             FailoverObstacle::DataTooOld(ix) => ("stuck-data-too-old", replica(ix)),
             FailoverObstacle::FailoverDisabled(ix) => ("stuck-forbidden", replica(ix)),
             FailoverObstacle::NoMajority { needed, total, available } => {
-                let number = |number: u32| Arg::from(u64::from(number));
-                let parts = vec![
-                    ("needed", number(*needed)),
-                    ("of", number(*total)),
-                    ("left", number(*available)),
+                let measurement = |measurement: u32| Arg::from(u64::from(measurement));
+                let args = vec![
+                    ("needed", measurement(*needed)),
+                    ("of", measurement(*total)),
+                    ("left", measurement(*available)),
                 ];
-                ("stuck-few-masters", parts)
+                ("stuck-few-masters", args)
             }
             FailoverObstacle::NotDetected => ("stuck-not-missed", Vec::new()),
             FailoverObstacle::TimedOut => ("stuck-timed-out", Vec::new()),
         };
-        self.text(id, &parts)
+        self.text(id, &args)
     }
 }

@@ -31,11 +31,11 @@ impl Stories {
     /// Starts a story for a server's fault, if it is a master with slots or a replica, and no story of it is in
     /// progress.
     pub(super) fn begin(&mut self, node: ContainerIx, fault: Fault, cause: EntryRef) {
-        let seen = self.last_sample.as_ref().map(|seen| &seen.1).or(self.first_sample.as_deref());
-        let slots = seen.map(|seen| slots_of(seen, node)).unwrap_or_default();
-        let masters = seen.map_or(0, |seen| seen.owners().len() as u32);
-        let has_part = !slots.is_empty() || self.servers.get(node).master.is_some();
-        if !has_part
+        let sample = self.last_sample.as_ref().map(|sample| &sample.1).or(self.first_sample.as_deref());
+        let slots = sample.map(|sample| slots_of(sample, node)).unwrap_or_default();
+        let masters = sample.map_or(0, |sample| sample.owners().len() as u32);
+        let has_role = !slots.is_empty() || self.servers.get(node).master.is_some();
+        if !has_role
             || self
                 .open_story(node)
                 .is_some_and(|story| story.includes_new_fault() && !story.has_recovered())
@@ -52,7 +52,7 @@ impl Stories {
         } else {
             ChapterKind::Unresponsive
         };
-        let writes = self.last_write.is_some_and(|at| cause.at.micros_since(at) < RECENT_WRITE_US);
+        let is_writing = self.last_write.is_some_and(|at| cause.at.micros_since(at) < RECENT_WRITE_US);
         self.list.push(Arc::new(Story {
             node,
             also_failed,
@@ -76,7 +76,7 @@ impl Stories {
             requires_full_coverage: false,
             is_forced: false,
             node_timeout: Millis(0),
-            writes: Writes { observed_since: writes.then_some(cause.at), ..Writes::default() },
+            writes: Writes { observed_since: is_writing.then_some(cause.at), ..Writes::default() },
             is_complete: false,
             outage_history: Vec::new(),
             recovered: Vec::new(),
@@ -92,25 +92,25 @@ impl Stories {
     /// those servers and their slots.
     fn link_simultaneous(
         &mut self,
-        of: ContainerIx,
+        node: ContainerIx,
         slots: &[(Slot, Slot)],
         fault: Fault,
         at: Time,
     ) -> (Vec<ContainerIx>, Vec<(Slot, Slot)>) {
-        let (mut with, mut beside) = (Vec::new(), Vec::new());
+        let (mut others, mut other_slots) = (Vec::new(), Vec::new());
         if let Fault::ManualFailover | Fault::Unresponsive = fault {
-            return (with, beside);
+            return (others, other_slots);
         }
-        let same = |story: &&mut Arc<Story>| (story.began, story.fault) == (at, fault);
-        for story in self.list.iter_mut().filter(same) {
+        let is_simultaneous = |story: &&mut Arc<Story>| (story.began, story.fault) == (at, fault);
+        for story in self.list.iter_mut().filter(is_simultaneous) {
             let story = Arc::make_mut(story);
-            story.also_failed.push(of);
+            story.also_failed.push(node);
             story.other_slots.extend(slots);
-            with.push(story.node);
-            beside.extend(&story.slots);
+            others.push(story.node);
+            other_slots.extend(&story.slots);
         }
-        with.arrange(Ord::cmp);
-        (with, beside)
+        others.arrange(Ord::cmp);
+        (others, other_slots)
     }
 
     /// Records that a failed server is responsive again.
@@ -146,10 +146,10 @@ impl Stories {
         }
     }
 
-    pub(super) fn note_pfail(&mut self, whom: ContainerIx, suspicion: Suspicion) {
-        self.servers.suspects(whom, suspicion);
+    pub(super) fn note_pfail(&mut self, subject: ContainerIx, suspicion: Suspicion) {
+        self.servers.suspects(subject, suspicion);
         let Suspicion { by, at, entry, timeout } = suspicion;
-        if let Some(story) = self.open_story(whom)
+        if let Some(story) = self.open_story(subject)
             && story.fault != Fault::ManualFailover
             && story.first_chapter(|kind| kind == ChapterKind::Suspected).is_none()
         {
@@ -158,40 +158,40 @@ impl Stories {
         }
     }
 
-    /// Records that `by`, which has this `config`, marked `whom` as `FAIL` based on `reports` masters.
+    /// Records that `by`, which has this `config`, marked `subject` as `FAIL` based on `reports` masters.
     pub(super) fn note_fail(
         &mut self,
-        whom: ContainerIx,
+        subject: ContainerIx,
         by: ContainerIx,
         reports: u32,
         config: Option<&Config>,
         cause: EntryRef,
     ) {
-        if self.open_story(whom).is_none() {
+        if self.open_story(subject).is_none() {
             // The log shows no fault for it, so it was slow or packets were lost.
-            let first = self.servers.first_suspicion(whom);
+            let first = self.servers.first_suspicion(subject);
             let since = first.map_or(cause, |first| EntryRef { at: first.at, entry: first.entry });
-            self.begin(whom, Fault::Unresponsive, since);
-            if let (Some(first), Some(story)) = (first, self.open_story(whom)) {
+            self.begin(subject, Fault::Unresponsive, since);
+            if let (Some(first), Some(story)) = (first, self.open_story(subject)) {
                 story.node_timeout = first.timeout;
                 story.add(ChapterKind::Suspected, first.by, since);
                 story.known_since = cause.at;
             }
         }
-        self.servers.get_mut(whom).failed_by.get_or_insert(by);
-        let strict = config.is_some_and(|it| it.require_full_coverage);
+        self.servers.get_mut(subject).failed_by.get_or_insert(by);
+        let full_coverage = config.is_some_and(|it| it.require_full_coverage);
         let needs_slots = config.is_some_and(|it| it.profile().rules().only_voters_report);
-        let owners = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
+        let owners = self.last_sample.as_ref().map(|sample| sample.1.owners()).unwrap_or_default();
         let is_master = |ix| self.servers.get(ix).master.is_none();
         let may_report = |ix| is_master(ix) && (!needs_slots || owners.contains(&ix));
-        let agreed = self.servers.agreeing_masters(whom, by, reports, &may_report);
-        let has_empty =
+        let agreed = self.servers.agreeing_masters(subject, by, reports, &may_report);
+        let has_slotless =
             !needs_slots && agreed.iter().any(|ix| is_master(*ix) && !owners.contains(ix));
-        if let Some(story) = self.open_story(whom)
+        if let Some(story) = self.open_story(subject)
             && story.first_chapter(|kind| kind == ChapterKind::MarkedFail).is_none()
         {
             (story.agreeing_masters, story.requires_full_coverage, story.has_slotless_reporter) =
-                (agreed, strict, has_empty);
+                (agreed, full_coverage, has_slotless);
             story.add(ChapterKind::MarkedFail, by, cause);
         }
     }
@@ -219,15 +219,15 @@ impl Stories {
     }
 
     pub(super) fn note_manual_timeout(&mut self, ix: ContainerIx, cause: EntryRef) {
-        let of = self.servers.get(ix).master.unwrap_or(ix);
-        let Some(story) = self.open_story(of) else { return };
+        let master = self.servers.get(ix).master.unwrap_or(ix);
+        let Some(story) = self.open_story(master) else { return };
         if story.fault == Fault::ManualFailover {
             story.set_outcome(
                 StoryOutcome::Stuck { obstacle: FailoverObstacle::TimedOut, since: cause.at },
                 cause.at,
             );
             story.is_complete = true;
-        } else if ix != of && story.is_requested_at(cause.at) && story.settled_at().is_none() {
+        } else if ix != master && story.is_requested_at(cause.at) && story.settled_at().is_none() {
             story.request_timed_out = Some(cause.at);
         }
     }
@@ -235,18 +235,18 @@ impl Stories {
     /// Starts or advances the stories of servers that have become partitioned, or no longer are.
     pub(super) fn note_cut_off(
         &mut self,
-        service: &SlotAvailability,
+        availability: &SlotAvailability,
         before: Option<&(Time, SlotAvailability)>,
         cause: EntryRef,
     ) {
-        let ruled = self.last_rule_change.filter(|(at, _)| *at == cause.at);
-        let cause = EntryRef { entry: ruled.map_or(cause.entry, |(_, entry)| entry), ..cause };
-        self.servers.cut_off = service.cut_off.clone();
-        let was = before.map_or(&[][..], |(_, service)| &service.cut_off);
-        for &ix in service.cut_off.iter().filter(|ix| !was.contains(ix)) {
+        let rule_change = self.last_rule_change.filter(|(at, _)| *at == cause.at);
+        let cause = EntryRef { entry: rule_change.map_or(cause.entry, |(_, entry)| entry), ..cause };
+        self.servers.cut_off = availability.cut_off.clone();
+        let was_cut_off = before.map_or(&[][..], |(_, availability)| &availability.cut_off);
+        for &ix in availability.cut_off.iter().filter(|ix| !was_cut_off.contains(ix)) {
             self.begin(ix, Fault::CutOff, cause);
         }
-        for &ix in was.iter().filter(|ix| !service.cut_off.contains(ix)) {
+        for &ix in was_cut_off.iter().filter(|ix| !availability.cut_off.contains(ix)) {
             if self.servers.is_active(ix) {
                 self.note_return(ix, cause);
             }
@@ -255,20 +255,20 @@ impl Stories {
 
     /// Whether `ix` was promoted in a story whose slots are not served yet.
     fn has_taken_over(&self, ix: ContainerIx) -> bool {
-        let waits = |story: &Story| {
+        let awaits_service = |story: &Story| {
             matches!(story.outcome, StoryOutcome::TookOver { by, .. } if by == ix)
                 && !story.is_served()
         };
-        self.list.iter().any(|story| waits(story))
+        self.list.iter().any(|story| awaits_service(story))
     }
 
     /// Removes a `Returned` chapter just added for a master that restarted without its files. It has a new node ID, so
     /// its slots still have no owner.
-    fn note_lost_identity(&mut self, service: &SlotAvailability, now: Time) {
+    fn note_lost_identity(&mut self, availability: &SlotAvailability, now: Time) {
         for story in &mut self.list {
             let last = story.chapters.last().map(|chapter| (chapter.kind, chapter.at));
             if last == Some((ChapterKind::Returned, now))
-                && story.slots.first().is_some_and(|(slot, _)| service.of(*slot).owner.is_none())
+                && story.slots.first().is_some_and(|(slot, _)| availability.of(*slot).owner.is_none())
             {
                 Arc::make_mut(story).chapters.pop();
             }
@@ -279,16 +279,16 @@ impl Stories {
     /// return.
     pub(super) fn note_unresponsive(
         &mut self,
-        service: &SlotAvailability,
+        availability: &SlotAvailability,
         before: Option<&(Time, SlotAvailability)>,
         cause: EntryRef,
     ) {
-        self.note_lost_identity(service, cause.at);
+        self.note_lost_identity(availability, cause.at);
         let Some((_, before)) = before else { return };
-        let [before, answers] = [before, service].map(SlotAvailability::statuses);
-        for of in service.owners() {
+        let [before, statuses] = [before, availability].map(SlotAvailability::statuses);
+        for owner in availability.owners() {
             let [before, now] =
-                [&before, &answers].map(|all| all.get(usize::from(of.0)).copied().flatten());
+                [&before, &statuses].map(|all| all.get(usize::from(owner.0)).copied().flatten());
             if before == now {
                 continue;
             }
@@ -297,16 +297,16 @@ impl Stories {
                 // Nor does an unreachable node that gets its first slots, since no client has ever reached it.
                 Some(SlotStatus::Silent(
                     NoReplyReason::Partitioned | NoReplyReason::Unroutable,
-                )) if !self.has_taken_over(of) && before.is_some() => {
-                    self.begin(of, Fault::Unreachable, cause);
+                )) if !self.has_taken_over(owner) && before.is_some() => {
+                    self.begin(owner, Fault::Unreachable, cause);
                 }
                 Some(SlotStatus::Silent(NoReplyReason::Busy)) => {
-                    self.begin(of, Fault::Unresponsive, cause)
+                    self.begin(owner, Fault::Unresponsive, cause)
                 }
                 Some(SlotStatus::Served | SlotStatus::Refused(_)) => {
-                    let quiet = [Fault::Unreachable, Fault::Unresponsive];
-                    if self.open_story(of).is_some_and(|story| quiet.contains(&story.fault)) {
-                        self.note_return(of, cause);
+                    let unlogged_faults = [Fault::Unreachable, Fault::Unresponsive];
+                    if self.open_story(owner).is_some_and(|story| unlogged_faults.contains(&story.fault)) {
+                        self.note_return(owner, cause);
                     }
                 }
                 Some(SlotStatus::Silent(_) | SlotStatus::Unowned) | None => {}
@@ -315,9 +315,9 @@ impl Stories {
     }
 }
 
-fn slots_of(service: &SlotAvailability, of: ContainerIx) -> Vec<(Slot, Slot)> {
-    let mine = service.spans.iter().filter(|span| span.owner == Some(of));
-    mine.map(|span| (span.first, span.last)).collect()
+fn slots_of(availability: &SlotAvailability, owner: ContainerIx) -> Vec<(Slot, Slot)> {
+    let spans = availability.spans.iter().filter(|span| span.owner == Some(owner));
+    spans.map(|span| (span.first, span.last)).collect()
 }
 
 impl Story {

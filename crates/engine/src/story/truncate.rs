@@ -11,14 +11,14 @@ impl Story {
         }
         let last = self.chapters.last().map_or(self.began, |chapter| chapter.at);
         let outcome = self.outcome_history.iter().rev().find(|(at, _)| *at <= now);
-        let gaps = self.outage_history.iter().rev().find(|(at, _)| *at <= now);
-        let [outage, cluster_outage] = gaps.map_or([None; 2], |(_, both)| *both);
+        let outages = self.outage_history.iter().rev().find(|(at, _)| *at <= now);
+        let [outage, cluster_outage] = outages.map_or([None; 2], |(_, both)| *both);
         let agreed = self
             .first_chapter(|kind| kind == ChapterKind::MarkedFail)
-            .is_some_and(|own| own.at <= now);
+            .is_some_and(|it| it.at <= now);
         let suspected = self
             .first_chapter(|kind| kind == ChapterKind::Suspected)
-            .is_some_and(|own| own.at <= now);
+            .is_some_and(|it| it.at <= now);
         let elections = self.elections.iter().filter(|election| election.at <= now);
         Some(Story {
             slots: self.slots.clone(),
@@ -55,8 +55,8 @@ impl Story {
     }
 
     /// Whether the story ever had a matching outcome, even one that was later withdrawn.
-    pub fn had_outcome(&self, is: impl Fn(&StoryOutcome) -> bool) -> bool {
-        self.outcome_history.iter().any(|(_, outcome)| is(outcome))
+    pub fn had_outcome(&self, predicate: impl Fn(&StoryOutcome) -> bool) -> bool {
+        self.outcome_history.iter().any(|(_, outcome)| predicate(outcome))
     }
 
     /// Records `outcome` as the story's outcome from `at` on.

@@ -15,11 +15,11 @@ impl Stories {
         &mut self,
         world: &World,
         ix: ContainerIx,
-        fact: &ServerEvent,
+        event: &ServerEvent,
         cause: EntryRef,
     ) {
-        let who = |id: &NodeId| world.container_of_any_id(*id);
-        match fact {
+        let container_of = |id: &NodeId| world.container_of_any_id(*id);
+        match event {
             ServerEvent::ElectionScheduled { delay, rank, offset } => {
                 let (delay, rank, offset) = (*delay, *rank, *offset);
                 let is_ranked = world
@@ -29,25 +29,25 @@ impl Stories {
                     Some(ElectionDelay { since: cause.at, is_ranked, rank, delay, offset });
             }
             ServerEvent::RankUpdated { rank, added } => {
-                if let Some(turn) = &mut self.servers.get_mut(ix).election_delay {
-                    (turn.rank, turn.delay) = (*rank, turn.delay + added);
+                if let Some(scheduled) = &mut self.servers.get_mut(ix).election_delay {
+                    (scheduled.rank, scheduled.delay) = (*rank, scheduled.delay + added);
                 }
             }
             ServerEvent::ElectionStarted { epoch, needed } => {
                 self.start_election(ix, epoch.0, *needed, cause)
             }
             ServerEvent::Voted { candidate, epoch } => {
-                let Some(of) = who(candidate) else { return };
-                self.servers.get_mut(ix).last_vote = Some((epoch.0, of));
-                self.ballot(of, ix, None, cause);
+                let Some(candidate_ix) = container_of(candidate) else { return };
+                self.servers.get_mut(ix).last_vote = Some((epoch.0, candidate_ix));
+                self.ballot(candidate_ix, ix, None, cause);
             }
             ServerEvent::VoteDenied { candidate, why } if *why != Denial::VoterIsReplica => {
-                if let Some(of) = who(candidate) {
-                    self.ballot(of, ix, Some(*why), cause);
+                if let Some(candidate_ix) = container_of(candidate) {
+                    self.ballot(candidate_ix, ix, Some(*why), cause);
                 }
             }
             ServerEvent::VoteReceived { from, .. } => {
-                let from = who(from);
+                let from = container_of(from);
                 let Some(election) = self.election_of(ix) else { return };
                 for ballot in election.ballots.iter_mut().filter(|b| Some(b.voter) == from) {
                     ballot.counted_at.get_or_insert(cause.at);
@@ -58,7 +58,7 @@ impl Stories {
     }
 
     fn start_election(&mut self, candidate: ContainerIx, epoch: u64, needed: u32, cause: EntryRef) {
-        let masters = self.last_sample.as_ref().map(|seen| seen.1.owners()).unwrap_or_default();
+        let masters = self.last_sample.as_ref().map(|sample| sample.1.owners()).unwrap_or_default();
         let unavailable =
             masters.iter().copied().filter(|ix| !self.servers.is_active(*ix)).collect();
         let election_delay = self.servers.get(candidate).election_delay;
@@ -89,9 +89,9 @@ impl Stories {
         denial: Option<Denial>,
         cause: EntryRef,
     ) {
-        let voted = self.servers.get(voter).last_vote;
+        let last_vote = self.servers.get(voter).last_vote;
         let voted_for = match denial {
-            Some(Denial::AlreadyVoted { epoch }) => voted.filter(|(own, _)| *own == epoch.0),
+            Some(Denial::AlreadyVoted { epoch }) => last_vote.filter(|(vote_epoch, _)| *vote_epoch == epoch.0),
             _ => None,
         };
         let voted_for = voted_for.map(|(_, other)| other);

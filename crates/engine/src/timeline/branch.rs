@@ -69,13 +69,13 @@ impl BranchState {
     }
 
     /// A branch that shares this one's past up to `now`.
-    pub(super) fn fork(&self, from: BranchId, now: Time, played: usize) -> BranchState {
-        let past =
-            |moment: &&Arc<BranchPoint>| moment.applied <= played && moment.world.now() <= now;
+    pub(super) fn fork(&self, from: BranchId, now: Time, applied_count: usize) -> BranchState {
+        let is_past =
+            |point: &&Arc<BranchPoint>| point.applied <= applied_count && point.world.now() <= now;
         BranchState {
             forked_from: Some((from, now)),
-            actions: self.actions[..played].to_vec(),
-            snapshots: self.snapshots.iter().filter(past).cloned().collect(),
+            actions: self.actions[..applied_count].to_vec(),
+            snapshots: self.snapshots.iter().filter(is_past).cloned().collect(),
             log: self.log_until(now).to_vec(),
             external_replies: self.replies_until(now).to_vec(),
             availability: self.availability.until(now),
@@ -85,18 +85,18 @@ impl BranchState {
         }
     }
 
-    /// A branch that shares this one's past, but only its first `played` actions. Other events at the time `at` are
+    /// A branch that shares this one's past, but only its first `applied_count` actions. Other events at the time `at` are
     /// logged again when it is replayed.
-    pub(super) fn fork_before(&self, from: BranchId, at: Time, played: usize) -> BranchState {
+    pub(super) fn fork_before(&self, from: BranchId, at: Time, applied_count: usize) -> BranchState {
         let origin = self.origin();
         let mut branch = if origin.world.now() < at {
-            self.fork(from, Time(at.0 - 1), played)
+            self.fork(from, Time(at.0 - 1), applied_count)
         } else {
-            BranchState { actions: self.actions[..played].to_vec(), ..BranchState::new(origin) }
+            BranchState { actions: self.actions[..applied_count].to_vec(), ..BranchState::new(origin) }
         };
         branch.forked_from = Some((from, at));
         // Replay resumes from the last snapshot, so availability is sampled again from there.
-        let last = branch.snapshots.last().map_or(at, |moment| moment.world.now());
+        let last = branch.snapshots.last().map_or(at, |point| point.world.now());
         branch.availability = branch.availability.until(last);
         branch
     }
@@ -110,102 +110,102 @@ impl BranchState {
     }
 
     pub(super) fn replies_until(&self, now: Time) -> &[RecordedReply] {
-        &self.external_replies[..self.external_replies.partition_point(|answer| answer.at <= now)]
+        &self.external_replies[..self.external_replies.partition_point(|reply| reply.at <= now)]
     }
 
     /// Appends the entries and replies that are new. A replay produces known ones again, which are skipped.
-    pub(super) fn append_new(&mut self, fresh: NewEntries) {
+    pub(super) fn append_new(&mut self, new_entries: NewEntries) {
         let last = self.log.last().map(|entry| entry.id);
-        self.log.extend(fresh.entries.into_iter().filter(|entry| last < Some(entry.id)));
-        let last = self.external_replies.last().map(|answer| answer.seq);
+        self.log.extend(new_entries.entries.into_iter().filter(|entry| last < Some(entry.id)));
+        let last = self.external_replies.last().map(|reply| reply.seq);
         self.external_replies
-            .extend(fresh.external_replies.into_iter().filter(|answer| last < Some(answer.seq)));
+            .extend(new_entries.external_replies.into_iter().filter(|reply| last < Some(reply.seq)));
         if 2 * MAX_EXTERNAL_REPLIES < self.external_replies.len() {
             self.external_replies.drain(..self.external_replies.len() - MAX_EXTERNAL_REPLIES);
         }
     }
 
-    /// Moves `moment`, which is on this branch, to the time `to`, replaying from the nearest snapshot if necessary.
-    pub(super) fn replay_to(&mut self, moment: &mut BranchPoint, to: Time) {
-        let now = moment.world.now();
+    /// Moves `point`, which is on this branch, to the time `to`, replaying from the nearest snapshot if necessary.
+    pub(super) fn replay_to(&mut self, point: &mut BranchPoint, to: Time) {
+        let now = point.world.now();
         let nearest = self.snapshots.partition_point(|s| s.world.now() <= to).saturating_sub(1);
         let nearest = &self.snapshots[nearest];
         if to < now || now < nearest.world.now() {
-            *moment = BranchPoint::clone(nearest);
+            *point = BranchPoint::clone(nearest);
         }
-        while let Some((at, action)) = self.actions.get(moment.applied).filter(|(at, _)| *at <= to)
+        while let Some((at, action)) = self.actions.get(point.applied).filter(|(at, _)| *at <= to)
         {
             let (at, action) = (*at, action.clone());
-            self.run(moment, at);
-            let mut fresh = NewEntries::default();
-            let again = moment.world.apply(&action, &mut fresh);
-            assert!(again.is_ok(), "an action that was possible once is possible in every replay");
-            moment.world.run_until(at, &mut fresh);
-            self.availability.sample(&moment.world);
-            moment.applied += 1;
-            self.append_new(fresh);
+            self.run(point, at);
+            let mut new_entries = NewEntries::default();
+            let result = point.world.apply(&action, &mut new_entries);
+            assert!(result.is_ok(), "an action that was possible once is possible in every replay");
+            point.world.run_until(at, &mut new_entries);
+            self.availability.sample(&point.world);
+            point.applied += 1;
+            self.append_new(new_entries);
         }
-        self.run(moment, to);
+        self.run(point, to);
     }
 
     /// Runs to `to` without actions, leaving snapshots on the way.
-    fn run(&mut self, moment: &mut BranchPoint, to: Time) {
-        let mut enough = u64::MAX;
-        self.run_within(moment, to, &mut enough);
+    fn run(&mut self, point: &mut BranchPoint, to: Time) {
+        let mut unlimited = u64::MAX;
+        self.run_within(point, to, &mut unlimited);
     }
 
     /// Like `run`, but handles at most `events` events. Returns true once it has reached `to`.
     pub(super) fn run_within(
         &mut self,
-        moment: &mut BranchPoint,
+        point: &mut BranchPoint,
         to: Time,
         events: &mut u64,
     ) -> bool {
-        let mut fresh = NewEntries::default();
+        let mut new_entries = NewEntries::default();
         loop {
-            let next = self.next_snapshot(moment);
+            let next = self.next_snapshot(point);
             // A snapshot is taken only after all events due at its time have been handled.
-            let amid = |world: &World| world.next_event_time().is_some_and(|at| at <= world.now());
-            while moment.world.events_handled() < next || amid(&moment.world) {
+            let is_mid_instant = |world: &World| world.next_event_time().is_some_and(|at| at <= world.now());
+            while point.world.events_handled() < next || is_mid_instant(&point.world) {
                 if *events == 0 {
-                    self.append_new(fresh);
+                    self.append_new(new_entries);
                     return false;
                 }
                 *events -= 1;
-                if !moment.world.step_event(to, &mut fresh) {
-                    moment.world.run_until(to, &mut fresh);
+                if !point.world.step_event(to, &mut new_entries) {
+                    point.world.run_until(to, &mut new_entries);
                     self.horizon = self.horizon.max(to);
-                    self.append_new(fresh);
+                    self.append_new(new_entries);
                     return true;
                 }
                 // Sample only after the last event of an instant, since a thousand servers may start in one.
-                if !amid(&moment.world) {
-                    self.availability.sample(&moment.world);
+                if !is_mid_instant(&point.world) {
+                    self.availability.sample(&point.world);
                 }
             }
             // Each batch of keys changes most pages of a dataset, so each snapshot would be a full copy.
-            if !is_adding_keys(&moment.world) {
-                self.take_snapshot(moment);
+            if !is_adding_keys(&point.world) {
+                self.take_snapshot(point);
             }
         }
     }
 
     /// Takes a snapshot, unless one exists at this time or later.
-    pub(super) fn take_snapshot(&mut self, moment: &BranchPoint) {
-        if self.snapshots.last().is_some_and(|s| s.world.now() < moment.world.now()) {
-            self.snapshots.push(Arc::new(moment.clone()));
-            self.prune_snapshots(&moment.world);
+    pub(super) fn take_snapshot(&mut self, point: &BranchPoint) {
+        if self.snapshots.last().is_some_and(|s| s.world.now() < point.world.now()) {
+            self.snapshots.push(Arc::new(point.clone()));
+            self.prune_snapshots(&point.world);
         }
     }
 
     /// At how many handled events the next snapshot is due.
-    fn next_snapshot(&self, moment: &BranchPoint) -> u64 {
-        let here = moment.world.events_handled();
-        if is_adding_keys(&moment.world) {
-            return here + FIRST_SPACING;
+    fn next_snapshot(&self, point: &BranchPoint) -> u64 {
+        let handled = point.world.events_handled();
+        if is_adding_keys(&point.world) {
+            return handled + FIRST_SPACING;
         }
         let last = self.snapshots.last().map_or(0, |s| s.world.events_handled());
-        (last + self.spacing_in(&moment.world)).max(here + 1)
+        (last + self.spacing_in(&point.world)).max(handled + 1)
     }
 
     /// The snapshot spacing for `world`. It grows with the world's size, because after a snapshot everything that
@@ -215,9 +215,9 @@ impl BranchState {
     }
 
     fn prune_snapshots(&mut self, world: &World) {
-        let most =
+        let max_count =
             (SNAPSHOT_BUDGET / world.snapshot_cost().max(1)).clamp(MIN_SNAPSHOTS, MAX_SNAPSHOTS);
-        if (self.snapshots.len() as u64) < most {
+        if (self.snapshots.len() as u64) < max_count {
             return;
         }
         let mut nth = 0;

@@ -64,8 +64,8 @@ impl Branches {
     /// Parses stored branches. `None` if the text is damaged or has an unsupported version.
     pub fn read(text: &str) -> Option<Branches> {
         let (_, json) = unpack_version(text, Branches::VERSION).ok()?;
-        let read: Branches = serde_json::from_slice(&json).ok()?;
-        read.is_valid().then_some(read)
+        let branches: Branches = serde_json::from_slice(&json).ok()?;
+        branches.is_valid().then_some(branches)
     }
     /// The number of actions that it stores in addition to those of the recording.
     pub fn actions(&self) -> usize {
@@ -77,20 +77,20 @@ impl Branches {
     }
     /// Whether each branch occurs once, is listed after its base branch, and forked from an older one.
     fn is_valid(&self) -> bool {
-        let mut told = vec![false; self.forked_from.len()];
-        let first = told.get_mut(self.current).map(|told| *told = true);
+        let mut is_listed = vec![false; self.forked_from.len()];
+        let first = is_listed.get_mut(self.current).map(|is_listed| *is_listed = true);
         let others = self.others.iter().all(|branch| {
-            told.get(branch.base) == Some(&true)
-                && told.get_mut(branch.number).is_some_and(|told| !std::mem::replace(told, true))
+            is_listed.get(branch.base) == Some(&true)
+                && is_listed.get_mut(branch.number).is_some_and(|is_listed| !std::mem::replace(is_listed, true))
         });
-        let older = |(branch_id, from): (usize, &Option<(usize, u64)>)| match from {
+        let has_older_parent = |(branch_id, from): (usize, &Option<(usize, u64)>)| match from {
             Some((from, _)) => *from < branch_id,
             None => branch_id == 0,
         };
         first.is_some()
             && others
-            && told.iter().all(|told| *told)
-            && self.forked_from.iter().enumerate().all(older)
+            && is_listed.iter().all(|is_listed| *is_listed)
+            && self.forked_from.iter().enumerate().all(has_older_parent)
     }
 }
 
@@ -120,7 +120,7 @@ impl Timeline {
     /// The stored form of all branches except the current one. `None` if there are no others.
     pub fn branches(&self) -> Option<Branches> {
         let since = |at: Time| at.micros_since(self.origin());
-        let parted = self
+        let fork = self
             .branches
             .iter()
             .map(|branch| branch.forked_from.map(|(from, at)| (from.0, since(at))));
@@ -134,24 +134,25 @@ impl Timeline {
             branch = from;
         }
         for (id, branch) in self.branches.iter().enumerate() {
-            let parted = branch.forked_from.filter(|_| !known.contains(&BranchId(id)));
-            others.extend(parted.map(|(from, at)| self.branch(BranchId(id), from, at)));
+            let fork = branch.forked_from.filter(|_| !known.contains(&BranchId(id)));
+            others.extend(fork.map(|(from, at)| self.branch(BranchId(id), from, at)));
         }
-        let branches = Branches { current: self.current.0, forked_from: parted.collect(), others };
+        let branches = Branches { current: self.current.0, forked_from: fork.collect(), others };
         (!branches.others.is_empty()).then_some(branches)
     }
-    fn branch(&self, id: BranchId, like: BranchId, until: Time) -> Branch {
-        let (branch, other) = (&self.branches[id.0], &self.branches[like.0]);
-        let same = |(a, b): &(&(Time, Action), &(Time, Action))| a == b && a.0 < until;
-        let shared = branch.actions.iter().zip(&other.actions).take_while(same).count();
+    /// The stored form of branch `id`, as its difference from `base`, which it equals before `until`.
+    fn branch(&self, id: BranchId, base: BranchId, until: Time) -> Branch {
+        let (branch, other) = (&self.branches[id.0], &self.branches[base.0]);
+        let is_shared = |(a, b): &(&(Time, Action), &(Time, Action))| a == b && a.0 < until;
+        let shared = branch.actions.iter().zip(&other.actions).take_while(is_shared).count();
         let since = |at: Time| at.micros_since(self.origin());
-        let own = branch.actions[shared..].iter().map(|(at, action)| (since(*at), action.clone()));
+        let own_actions = branch.actions[shared..].iter().map(|(at, action)| (since(*at), action.clone()));
         Branch {
             number: id.0,
-            base: like.0,
+            base: base.0,
             until: since(until),
             shared,
-            actions: own.collect(),
+            actions: own_actions.collect(),
             end: since(branch.horizon),
         }
     }
@@ -164,14 +165,14 @@ impl Timeline {
         let mut states = vec![BranchState::new(&origin); branches.forked_from.len()];
         states[branches.current] = self.branches.swap_remove(self.current.0);
         for branch in &branches.others {
-            let like = &states[branch.base].actions;
-            let shared = like[..branch.shared.min(like.len())].iter().cloned();
+            let base = &states[branch.base].actions;
+            let shared = base[..branch.shared.min(base.len())].iter().cloned();
             states[branch.number].actions = shared.chain(self.timed_actions(branch)).collect();
             states[branch.number].horizon = start.plus_micros(branch.end);
             states[branch.number].availability = AvailabilitySamples::default();
         }
-        for (state, parted) in states.iter_mut().zip(&branches.forked_from) {
-            state.forked_from = parted.map(|(from, at)| (BranchId(from), start.plus_micros(at)));
+        for (state, fork) in states.iter_mut().zip(&branches.forked_from) {
+            state.forked_from = fork.map(|(from, at)| (BranchId(from), start.plus_micros(at)));
         }
         (self.branches, self.current) = (states, BranchId(branches.current));
     }
@@ -191,14 +192,14 @@ impl Timeline {
     /// differ from the base.
     pub fn start_branch_replay(&self, branch: &Branch) -> (BranchReplay, EntryId) {
         let (id, until) = (branch.branch_id(), self.origin().plus_micros(branch.until));
-        let like = &self.branches[branch.base];
-        let mut state = like.fork_before(branch.base(), until, branch.shared);
+        let base = &self.branches[branch.base];
+        let mut state = base.fork_before(branch.base(), until, branch.shared);
         state.forked_from = self.branches[id.0].forked_from;
-        let same = like.log.partition_point(|entry: &Entry| entry.at < until);
-        let first = like.log[..same].last().map_or(0, |entry| entry.id.0) + 1;
-        let mut moment = state.origin().clone();
-        state.replay_to(&mut moment, until);
-        (BranchReplay { id, branch: state, cursor: (id, moment) }, EntryId(first))
+        let shared_len = base.log.partition_point(|entry: &Entry| entry.at < until);
+        let first = base.log[..shared_len].last().map_or(0, |entry| entry.id.0) + 1;
+        let mut point = state.origin().clone();
+        state.replay_to(&mut point, until);
+        (BranchReplay { id, branch: state, cursor: (id, point) }, EntryId(first))
     }
     /// Swaps the cursor onto the branch being replayed. A second call swaps it back.
     pub fn swap_cursor(&mut self, replay: &mut BranchReplay) {

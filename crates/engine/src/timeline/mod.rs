@@ -97,8 +97,8 @@ impl Timeline {
     }
     /// Each change in slot availability up to the cursor, with its time.
     pub fn availability(&self) -> &[(Time, SlotAvailability)] {
-        let services = &self.branch_state().availability.list;
-        &services[..services.partition_point(|(at, _)| *at <= self.now())]
+        let samples = &self.branch_state().availability.list;
+        &samples[..samples.partition_point(|(at, _)| *at <= self.now())]
     }
     /// Each change in slot availability in a branch, up to its horizon. Empty if there is no such branch.
     pub fn availability_of(&self, branch: BranchId) -> &[(Time, SlotAvailability)] {
@@ -121,15 +121,15 @@ impl Timeline {
     }
     /// The time at which two branches diverge. `None` if they are the same branch.
     pub fn fork_time(&self, a: BranchId, b: BranchId) -> Option<Time> {
-        let (mut a, mut b, mut parting) = (a, b, None::<Time>);
+        let (mut a, mut b, mut earliest) = (a, b, None::<Time>);
         while a != b {
             // A branch has a higher ID than the one that it forked from.
             let younger = if a < b { &mut b } else { &mut a };
             let (from, at) = self.branches.get(younger.0)?.forked_from?;
             *younger = from;
-            parting = Some(parting.map_or(at, |known| known.min(at)));
+            earliest = Some(earliest.map_or(at, |known| known.min(at)));
         }
-        parting
+        earliest
     }
     /// All actions of the current branch, including those after the cursor.
     pub fn actions(&self) -> &[(Time, Action)] {
@@ -163,11 +163,11 @@ impl Timeline {
     /// Applies `action` at the cursor. If the cursor is not at the end of its branch, a new branch is created.
     pub fn act(&mut self, action: Action) -> Result<ActionResult, Refusal> {
         let (now, action) = (self.now(), action.as_replayed());
-        let mut fresh = NewEntries::default();
+        let mut new_entries = NewEntries::default();
         let world = &mut self.cursor.world;
         // A refused action changes nothing, so no branch is created for it.
-        let done = world.apply(&action, &mut fresh)?;
-        world.run_until(now, &mut fresh);
+        let result = world.apply(&action, &mut new_entries)?;
+        world.run_until(now, &mut new_entries);
         if !self.is_at_horizon() {
             let branch = self.branch_state().fork(self.current, now, self.cursor.applied);
             self.branches.push(branch);
@@ -177,8 +177,8 @@ impl Timeline {
         let branch = &mut self.branches[self.current.0];
         branch.availability.sample(&self.cursor.world);
         branch.actions.push((now, action));
-        branch.append_new(fresh);
-        Ok(done)
+        branch.append_new(new_entries);
+        Ok(result)
     }
 
     /// The cursor's current position.
@@ -224,11 +224,11 @@ impl Timeline {
         branch.run_within(&mut self.cursor, to, events)
     }
 
-    /// Moves the cursor to the next entry for which `matters` is true. Returns false if there is none within a
+    /// Moves the cursor to the next entry for which `predicate` is true. Returns false if there is none within a
     /// simulated minute beyond the horizon.
-    pub fn next_event(&mut self, matters: impl Fn(&Entry) -> bool) -> bool {
+    pub fn next_event(&mut self, predicate: impl Fn(&Entry) -> bool) -> bool {
         let start = self.now();
-        let known = self.whole_log().iter().find(|entry| start < entry.at && matters(entry));
+        let known = self.whole_log().iter().find(|entry| start < entry.at && predicate(entry));
         if let Some(at) = known.map(|entry| entry.at) {
             self.seek(at);
             return true;
@@ -236,9 +236,9 @@ impl Timeline {
         self.seek(start.max(self.branch_state().horizon));
         let limit = self.now() + LOOK_AHEAD;
         while let Some(at) = self.cursor.world.next_event_time().filter(|&at| at <= limit) {
-            let seen = self.whole_log().len();
+            let log_len = self.whole_log().len();
             self.seek(at);
-            if self.whole_log()[seen..].iter().any(&matters) {
+            if self.whole_log()[log_len..].iter().any(&predicate) {
                 return true;
             }
         }
@@ -246,10 +246,10 @@ impl Timeline {
         false
     }
 
-    /// Moves the cursor to the previous entry for which `matters` is true. Returns false if there is none.
-    pub fn previous_event(&mut self, matters: impl Fn(&Entry) -> bool) -> bool {
+    /// Moves the cursor to the previous entry for which `predicate` is true. Returns false if there is none.
+    pub fn previous_event(&mut self, predicate: impl Fn(&Entry) -> bool) -> bool {
         let now = self.now();
-        let before = self.log().iter().rev().find(|entry| entry.at < now && matters(entry));
+        let before = self.log().iter().rev().find(|entry| entry.at < now && predicate(entry));
         let Some(at) = before.map(|entry| entry.at) else { return false };
         self.seek(at);
         true

@@ -53,19 +53,19 @@ struct Operation {
 
 fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> CommandResult {
     let operations = parse(&argv[2..], db.max_string_len)?;
-    let writes = |operation: &&Operation| !matches!(operation.action, Action::Get);
-    let room = operations.iter().filter(writes).map(|operation| operation.field.end()).max();
-    if read_only && room.is_some() {
+    let is_write = |operation: &&Operation| !matches!(operation.action, Action::Get);
+    let end_bit = operations.iter().filter(is_write).map(|operation| operation.field.end()).max();
+    if read_only && end_bit.is_some() {
         return Err(CommandError::text("ERR BITFIELD_RO only supports the GET subcommand"));
     }
-    db.counts_lookups = room.is_none();
+    db.counts_lookups = end_bit.is_none();
     let mut bytes = db.get::<Text>(&argv[1])?.map(|text| text.bytes.to_vec()).unwrap_or_default();
-    let Some(room) = room else {
+    let Some(end_bit) = end_bit else {
         let read = |operation: &Operation| Reply::Int(operation.field.read(&bytes) as i64);
         return Ok(Reply::Array(operations.iter().map(read).collect()));
     };
-    let grows = bytes.len() < room.div_ceil(8);
-    bytes.resize(bytes.len().max(room.div_ceil(8)), 0);
+    let grows = bytes.len() < end_bit.div_ceil(8);
+    bytes.resize(bytes.len().max(end_bit.div_ceil(8)), 0);
     let mut changes = 0;
     let mut replies = Vec::new();
     for operation in &operations {
@@ -85,19 +85,19 @@ fn bitfield(db: &mut Db<'_>, argv: &Argv, read_only: bool) -> CommandResult {
     Ok(Reply::Array(replies))
 }
 
-fn parse(mut words: &[Bytes], longest: u64) -> Result<Vec<Operation>, CommandError> {
+fn parse(mut words: &[Bytes], max_len: u64) -> Result<Vec<Operation>, CommandError> {
     let mut operations = Vec::new();
     let mut overflow = Overflow::Wrap;
     while let Some((name, rest)) = words.split_first() {
         let name = lower(name);
         words = match (name.as_str(), rest) {
             ("get", [kind, offset, rest @ ..]) => {
-                let field = Field::parse(kind, offset, longest)?;
+                let field = Field::parse(kind, offset, max_len)?;
                 operations.push(Operation { field, action: Action::Get, overflow });
                 rest
             }
             ("set" | "incrby", [kind, offset, value, rest @ ..]) => {
-                let field = Field::parse(kind, offset, longest)?;
+                let field = Field::parse(kind, offset, max_len)?;
                 let value = int(value)?;
                 let action = if name == "set" { Action::Set(value) } else { Action::Add(value) };
                 operations.push(Operation { field, action, overflow });
@@ -125,7 +125,7 @@ impl Overflow {
 }
 
 impl Field {
-    fn parse(kind: &[u8], offset: &[u8], longest: u64) -> Result<Field, CommandError> {
+    fn parse(kind: &[u8], offset: &[u8], max_len: u64) -> Result<Field, CommandError> {
         let (signed, digits) = match kind {
             [b'i', digits @ ..] => (true, digits),
             [b'u', digits @ ..] => (false, digits),
@@ -141,7 +141,7 @@ impl Field {
         let offset = strict_integer(digits).and_then(|offset| offset.checked_mul(unit));
         // A string has at most 512 MiB.
         let offset = offset.and_then(|offset| u32::try_from(offset).ok());
-        let offset = offset.filter(|offset| u64::from(offset / 8) < longest).ok_or_else(|| {
+        let offset = offset.filter(|offset| u64::from(offset / 8) < max_len).ok_or_else(|| {
             CommandError::text("ERR bit offset is not an integer or out of range")
         })?;
         Ok(Field { signed, bits, offset: offset as usize })
@@ -185,11 +185,11 @@ impl Field {
 
     /// Fits `number` into the field according to `overflow`. `None` if it overflows under `FAIL`.
     fn fit(self, number: i128, overflow: Overflow) -> Option<i128> {
-        let (least, most) = self.limits();
+        let (min, max) = self.limits();
         match overflow {
-            _ if (least..=most).contains(&number) => Some(number),
+            _ if (min..=max).contains(&number) => Some(number),
             Overflow::Wrap => Some(self.value_of((number & ((1 << self.bits) - 1)) as u64)),
-            Overflow::Saturate => Some(number.clamp(least, most)),
+            Overflow::Saturate => Some(number.clamp(min, max)),
             Overflow::Fail => None,
         }
     }
@@ -206,13 +206,13 @@ impl Operation {
     /// Applies the operation and returns its reply: the new value for `INCRBY`, and the old one for `SET`.
     fn run(&self, bytes: &mut [u8]) -> Reply {
         let before = self.field.read(bytes);
-        let asked = match self.action {
+        let requested = match self.action {
             Action::Get => return Reply::Int(before as i64),
             Action::Set(value) if self.field.signed => i128::from(value),
             Action::Set(value) => i128::from(value as u64),
             Action::Add(value) => before + i128::from(value),
         };
-        let Some(after) = self.field.fit(asked, self.overflow) else { return Reply::Nil };
+        let Some(after) = self.field.fit(requested, self.overflow) else { return Reply::Nil };
         self.field.write(after, bytes);
         match self.action {
             Action::Add(_) => Reply::Int(after as i64),

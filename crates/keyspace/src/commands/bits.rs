@@ -39,9 +39,9 @@ fn setbit(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         b"1" => true,
         _ => return Err(CommandError::text("ERR bit is not an integer or out of range")),
     };
-    let there = db.get::<Text>(&argv[1])?.is_some();
+    let exists = db.get::<Text>(&argv[1])?.is_some();
     let mut bytes = bytes_of(db, &argv[1])?;
-    let grows = !there || bytes.len() <= offset / 8;
+    let grows = !exists || bytes.len() <= offset / 8;
     bytes.resize(bytes.len().max(offset / 8 + 1), 0);
     let mask = 0x80 >> (offset % 8);
     let before = bytes[offset / 8] & mask != 0;
@@ -141,15 +141,15 @@ fn bitpos(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         _ => return Err(CommandError::Syntax),
     };
     let len = (bytes.len() * 8 / unit) as i64;
-    let from_end = |place: i64| if place < 0 { (len + place).max(0) } else { place };
+    let from_end = |index: i64| if index < 0 { (len + index).max(0) } else { index };
     let (start, end) = (from_end(start), from_end(end).min(len - 1));
     if end < start {
         return Ok(Reply::Int(-1));
     }
     let mut range = start as usize * unit..(end as usize + 1) * unit;
-    let behind = if wanted || 4 < argv.len() { -1 } else { range.end as i64 };
+    let if_not_found = if wanted || 4 < argv.len() { -1 } else { range.end as i64 };
     let found = range.find(|&at| bit(&bytes, at) == wanted);
-    Ok(Reply::Int(found.map_or(behind, |at| at as i64)))
+    Ok(Reply::Int(found.map_or(if_not_found, |at| at as i64)))
 }
 
 fn bitop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
@@ -168,8 +168,8 @@ fn bitop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         argv[3..].iter().map(|key| bytes_of(db, key)).collect::<Result<_, _>>()?;
     let len = sources.iter().map(Vec::len).max().unwrap_or(0);
     let byte = |source: &Vec<u8>, at: usize| source.get(at).copied().unwrap_or(0);
-    let fold = |with: fn(u8, u8) -> u8| -> Vec<u8> {
-        let column = |at| sources.iter().map(|source| byte(source, at)).reduce(with);
+    let fold = |operator: fn(u8, u8) -> u8| -> Vec<u8> {
+        let column = |at| sources.iter().map(|source| byte(source, at)).reduce(operator);
         (0..len).map(|at| column(at).unwrap_or(0)).collect()
     };
     let result = match operation.as_str() {

@@ -17,7 +17,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
             data("geoadd", -5, GROW, key(1), geoadd),
             data("geodist", -4, READ, key(1), geodist),
             data("geohash", -2, READ, key(1), |db, argv| {
-                reply_per_member(db, argv, Reply::Nil, |place| Reply::bulk(place.geohash_string()))
+                reply_per_member(db, argv, Reply::Nil, |point| Reply::bulk(point.geohash_string()))
             }),
             data("geopos", -2, READ, key(1), |db, argv| {
                 reply_per_member(db, argv, Reply::NilArray, coordinates)
@@ -30,31 +30,31 @@ fn geoadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let is_option =
         |word: &&Bytes| is_keyword(word, "nx") || is_keyword(word, "xx") || is_keyword(word, "ch");
     let options = argv[2..].iter().take_while(is_option).count();
-    let (options, places) = argv[2..].split_at(options);
+    let (options, triples) = argv[2..].split_at(options);
     let has = |name: &str| options.iter().any(|word| is_keyword(word, name));
-    if !places.len().is_multiple_of(3) || has("nx") && has("xx") {
+    if !triples.len().is_multiple_of(3) || has("nx") && has("xx") {
         return Err(CommandError::Syntax);
     }
     let mut words = vec![Bytes::from_static(b"zadd"), argv[1].clone()];
     words.extend(options.iter().cloned());
-    for place in places.as_chunks::<3>().0 {
-        words.extend([number_word(parse(&place[0], &place[1])?.score()), place[2].clone()]);
+    for point in triples.as_chunks::<3>().0 {
+        words.extend([number_word(parse(&point[0], &point[1])?.score()), point[2].clone()]);
     }
-    let amounts_to = Argv::new(words);
-    let answer = zadd(db, &amounts_to)?;
-    db.rewrite(amounts_to);
-    Ok(answer)
+    let zadd_argv = Argv::new(words);
+    let reply = zadd(db, &zadd_argv)?;
+    db.rewrite(zadd_argv);
+    Ok(reply)
 }
 
 /// Parses a longitude and a latitude, and checks their ranges.
 pub(super) fn parse(longitude: &[u8], latitude: &[u8]) -> Result<GeoPoint, CommandError> {
-    let place = GeoPoint { longitude: float(longitude)?, latitude: float(latitude)? };
-    let on_the_map = place.longitude.abs() <= MAX_LONGITUDE
-        && (-MAX_LATITUDE..=MAX_LATITUDE).contains(&place.latitude);
-    if on_the_map {
-        return Ok(place);
+    let point = GeoPoint { longitude: float(longitude)?, latitude: float(latitude)? };
+    let is_in_range = point.longitude.abs() <= MAX_LONGITUDE
+        && (-MAX_LATITUDE..=MAX_LATITUDE).contains(&point.latitude);
+    if is_in_range {
+        return Ok(point);
     }
-    let GeoPoint { longitude, latitude } = place;
+    let GeoPoint { longitude, latitude } = point;
     Err(CommandError::text(format!(
         "ERR invalid longitude,latitude pair {longitude:.6},{latitude:.6}"
     )))
@@ -77,13 +77,13 @@ pub(super) fn distance(number: f64) -> Reply {
 }
 
 /// Formats a position as a reply: longitude, then latitude.
-pub(super) fn coordinates(place: GeoPoint) -> Reply {
-    let shown = |degrees: f64| {
+pub(super) fn coordinates(point: GeoPoint) -> Reply {
+    let to_reply = |degrees: f64| {
         let text = format!("{degrees:.17}");
         let short = text.trim_end_matches('0').trim_end_matches('.');
         Reply::Double(Bytes::copy_from_slice(short.as_bytes()))
     };
-    Reply::Array(vec![shown(place.longitude), shown(place.latitude)])
+    Reply::Array(vec![to_reply(point.longitude), to_reply(point.latitude)])
 }
 
 fn position_of(zset: &Zset, member: &[u8]) -> Option<GeoPoint> {
@@ -118,10 +118,10 @@ fn reply_per_member(
     db: &mut Db<'_>,
     argv: &Argv,
     missing: Reply,
-    shown: fn(GeoPoint) -> Reply,
+    to_reply: fn(GeoPoint) -> Reply,
 ) -> CommandResult {
     let zset = db.get::<Zset>(&argv[1])?;
-    let place = |member: &Bytes| zset.and_then(|zset| position_of(zset, member));
-    let reply = |member: &Bytes| place(member).map_or(missing.clone(), shown);
+    let point = |member: &Bytes| zset.and_then(|zset| position_of(zset, member));
+    let reply = |member: &Bytes| point(member).map_or(missing.clone(), to_reply);
     Ok(Reply::Array(argv[2..].iter().map(reply).collect()))
 }

@@ -101,26 +101,26 @@ struct SearchHit {
     metres: f64,
 }
 
-fn run(db: &mut Db<'_>, argv: &Argv, form: SearchCommand) -> CommandResult {
-    let source = &argv[if form == SearchCommand::SearchStore { 2 } else { 1 }];
+fn run(db: &mut Db<'_>, argv: &Argv, variant: SearchCommand) -> CommandResult {
+    let source = &argv[if variant == SearchCommand::SearchStore { 2 } else { 1 }];
     let exists = db.get::<Zset>(source)?.is_some();
     db.stop_counting_lookups();
     let mut query = SearchArgs { unit: 1.0, ..SearchArgs::default() };
-    let options = query.parse_positional(db, argv, form, exists)?;
+    let options = query.parse_positional(db, argv, variant, exists)?;
     let mut words = &argv[options..];
     while !words.is_empty() {
-        words = query.option(db, source, exists, words, form)?;
+        words = query.option(db, source, exists, words, variant)?;
     }
-    query.check(argv, form)?;
+    query.check(argv, variant)?;
     let found = match (query.centre, query.shape) {
-        (Some(Centre::At(middle)), Some(shape)) if exists => {
-            query.find(db, source, middle, shape)?
+        (Some(Centre::At(centre)), Some(shape)) if exists => {
+            query.find(db, source, centre, shape)?
         }
         _ => Vec::new(),
     };
     match query.target.clone() {
         Some(target) => {
-            let search = form == SearchCommand::SearchStore;
+            let search = variant == SearchCommand::SearchStore;
             let event = if search { "geosearchstore" } else { "georadiusstore" };
             query.store(db, &target, &found, event)
         }
@@ -146,10 +146,10 @@ impl SearchArgs {
         &mut self,
         db: &mut Db<'_>,
         argv: &Argv,
-        form: SearchCommand,
+        variant: SearchCommand,
         exists: bool,
     ) -> Result<usize, CommandError> {
-        let options = match form {
+        let options = match variant {
             SearchCommand::Search => return Ok(2),
             SearchCommand::SearchStore => {
                 self.target = Some(argv[1].clone());
@@ -177,10 +177,10 @@ impl SearchArgs {
         source: &Bytes,
         exists: bool,
         words: &'a [Bytes],
-        form: SearchCommand,
+        variant: SearchCommand,
     ) -> Result<&'a [Bytes], CommandError> {
         let (name, rest) = (lower(&words[0]), &words[1..]);
-        let stores = matches!(form, SearchCommand::Radius | SearchCommand::Member);
+        let stores = matches!(variant, SearchCommand::Radius | SearchCommand::Member);
         match (name.as_str(), rest) {
             ("withdist", _) => self.with_distance = true,
             ("withhash", _) => self.with_hash = true,
@@ -188,7 +188,7 @@ impl SearchArgs {
             ("any", _) => self.any = true,
             ("asc", _) => self.descending = Some(false),
             ("desc", _) => self.descending = Some(true),
-            ("storedist", _) if form == SearchCommand::SearchStore => self.store_distance = true,
+            ("storedist", _) if variant == SearchCommand::SearchStore => self.store_distance = true,
             ("count", [count, rest @ ..]) => {
                 let count = usize::try_from(int(count)?).ok().filter(|&count| 0 < count);
                 self.count =
@@ -200,7 +200,7 @@ impl SearchArgs {
                 self.store_distance = name == "storedist";
                 return Ok(rest);
             }
-            _ if form.is_geosearch() => return self.parse_search_area(db, source, exists, words),
+            _ if variant.is_geosearch() => return self.parse_search_area(db, source, exists, words),
             _ => return Err(CommandError::Syntax),
         }
         Ok(rest)
@@ -243,10 +243,10 @@ impl SearchArgs {
         }
     }
 
-    fn check(&mut self, argv: &Argv, form: SearchCommand) -> Result<(), CommandError> {
+    fn check(&mut self, argv: &Argv, variant: SearchCommand) -> Result<(), CommandError> {
         if self.target.is_some() && (self.with_distance || self.with_hash || self.with_coordinates)
         {
-            let what = match form {
+            let what = match variant {
                 SearchCommand::SearchStore => "GEOSEARCHSTORE",
                 _ => "STORE option in GEORADIUS",
             };
@@ -258,10 +258,10 @@ impl SearchArgs {
             let name = text(&argv[0]);
             CommandError::text(format!("ERR exactly one of {what} can be specified for {name}"))
         };
-        if form.is_geosearch() && self.centre.is_none() {
+        if variant.is_geosearch() && self.centre.is_none() {
             return Err(one_of("FROMMEMBER or FROMLONLAT"));
         }
-        if form.is_geosearch() && self.shape.is_none() {
+        if variant.is_geosearch() && self.shape.is_none() {
             return Err(one_of("BYRADIUS and BYBOX"));
         }
         if self.any && self.count.is_none() {
@@ -277,7 +277,7 @@ impl SearchArgs {
         &self,
         db: &mut Db<'_>,
         source: &Bytes,
-        middle: GeoPoint,
+        centre: GeoPoint,
         shape: Shape,
     ) -> Result<Vec<SearchHit>, CommandError> {
         let (width, height, radius) = match shape {
@@ -289,15 +289,15 @@ impl SearchArgs {
         };
         let zset = db.get::<Zset>(source)?.cloned().unwrap_or_default();
         let unit = self.unit;
-        let enough = self.count.filter(|_| self.any).unwrap_or(usize::MAX);
+        let limit = self.count.filter(|_| self.any).unwrap_or(usize::MAX);
         let mut found = Vec::new();
-        for cell in middle.cells(radius * unit, width * unit, height * unit) {
+        for cell in centre.cells(radius * unit, width * unit, height * unit) {
             let (first, end) = cell.scores();
             let inside = |score: f64| first as f64 <= score && score < end as f64;
             for (score, member) in zset.iter().filter(|(score, _)| inside(score.get())) {
-                let place = GeoPoint::of_score(score.get());
-                let reached = distance_if_inside(middle, place, shape, unit);
-                if let Some(metres) = reached.filter(|_| found.len() < enough) {
+                let point = GeoPoint::of_score(score.get());
+                let hit_distance = distance_if_inside(centre, point, shape, unit);
+                if let Some(metres) = hit_distance.filter(|_| found.len() < limit) {
                     found.push(SearchHit { member: member.clone(), score: score.get(), metres });
                 }
             }
@@ -342,10 +342,10 @@ impl SearchArgs {
         event: &'static str,
     ) -> CommandResult {
         let mut zset = Zset::default();
-        for one in found {
-            let score = if self.store_distance { one.metres / self.unit } else { one.score };
+        for hit in found {
+            let score = if self.store_distance { hit.metres / self.unit } else { hit.score };
             if let Some(score) = Score::new(score) {
-                zset.set(&one.member, score);
+                zset.set(&hit.member, score);
             }
         }
         let len = zset.len();
@@ -361,21 +361,21 @@ impl SearchArgs {
 }
 
 fn member(db: &mut Db<'_>, source: &Bytes, name: &[u8]) -> Result<Centre, CommandError> {
-    let place = position_at(db, source, name)?;
-    place
+    let point = position_at(db, source, name)?;
+    point
         .map(Centre::At)
         .ok_or_else(|| CommandError::text("ERR could not decode requested zset member"))
 }
 
-/// The distance of `place` from the centre in metres, if it lies inside the shape.
-fn distance_if_inside(middle: GeoPoint, place: GeoPoint, shape: Shape, unit: f64) -> Option<f64> {
-    let metres = middle.distance(place);
+/// The distance of `point` from the centre in metres, if it lies inside the shape.
+fn distance_if_inside(centre: GeoPoint, point: GeoPoint, shape: Shape, unit: f64) -> Option<f64> {
+    let metres = centre.distance(point);
     let inside = match shape {
         Shape::Circle { radius } => metres <= radius * unit,
         Shape::Box { width, height } => {
-            let across = place.distance(GeoPoint { latitude: place.latitude, ..middle });
-            let up = place.distance(GeoPoint { longitude: place.longitude, ..middle });
-            across <= width * unit / 2.0 && up <= height * unit / 2.0
+            let east_west = point.distance(GeoPoint { latitude: point.latitude, ..centre });
+            let north_south = point.distance(GeoPoint { longitude: point.longitude, ..centre });
+            east_west <= width * unit / 2.0 && north_south <= height * unit / 2.0
         }
     };
     inside.then_some(metres)

@@ -90,8 +90,8 @@ fn hmget(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn hdel(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let Some(hash) = db.get_mut::<Hash>(key)? else { return Ok(Reply::Int(0)) };
-    let gone = |name: &&Bytes| hash.fields.shift_remove(*name).is_some();
-    let removed = argv[2..].iter().filter(gone).count();
+    let remove_field = |name: &&Bytes| hash.fields.shift_remove(*name).is_some();
+    let removed = argv[2..].iter().filter(remove_field).count();
     if 0 < removed {
         db.removed(key, removed, "hdel");
     }
@@ -136,14 +136,14 @@ fn hincrbyfloat(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 fn hrandfield(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let wanted = SampleArgs::read(&argv[2..], Some("withvalues"))?;
+    let sample = SampleArgs::read(&argv[2..], Some("withvalues"))?;
     let all = pairs(db, &argv[1])?;
-    let Some(wanted) = wanted else {
+    let Some(sample) = sample else {
         return Ok(pick_one(&all, db.rng).map_or(Reply::Nil, |(field, _)| Reply::Bulk(field)));
     };
-    let rows = wanted.pick(all.len(), db.rng)?.into_iter().map(|place| all[place].clone());
+    let rows = sample.pick(all.len(), db.rng)?.into_iter().map(|index| all[index].clone());
     let rows = rows.map(|(field, value)| (Reply::Bulk(field), Reply::Bulk(value)));
-    Ok(if wanted.with_values {
+    Ok(if sample.with_values {
         Reply::pairs(rows)
     } else {
         Reply::Array(rows.map(|(field, _)| field).collect())

@@ -46,10 +46,10 @@ fn write(db: &mut Db<'_>, key: &Bytes, hll: &Hll, changes: usize) {
 
 fn pfadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let before = read(db, &argv[1])?;
-    let made = before.is_none();
+    let is_new = before.is_none();
     let mut hll = before.unwrap_or_default();
     let raised = argv[2..].iter().filter(|element| hll.add(element)).count();
-    let changes = usize::from(made) + raised;
+    let changes = usize::from(is_new) + raised;
     if 0 < changes {
         hll.invalidate_estimate();
         write(db, &argv[1], &hll, changes);
@@ -60,14 +60,14 @@ fn pfadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 /// The register-wise maximum of the HyperLogLogs at `keys`, and whether any of them is dense.
 fn union(db: &mut Db<'_>, keys: &[Bytes]) -> Result<(Vec<u8>, bool), CommandError> {
-    let mut all = vec![0; REGISTERS];
+    let mut merged = vec![0; REGISTERS];
     let mut dense = false;
     for key in keys {
         let Some(hll) = read(db, key)? else { continue };
         dense |= hll.is_dense();
-        all.iter_mut().zip(hll.registers()).for_each(|(mine, other)| *mine = other.max(*mine));
+        merged.iter_mut().zip(hll.registers()).for_each(|(max, other)| *max = other.max(*max));
     }
-    Ok((all, dense))
+    Ok((merged, dense))
 }
 
 fn pfcount(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
@@ -84,13 +84,13 @@ fn pfcount(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 fn pfmerge(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let (all, dense) = union(db, &argv[1..])?;
+    let (merged, dense) = union(db, &argv[1..])?;
     let mut target = db.without_counting_lookups(|db| read(db, &argv[1]))?.unwrap_or_default();
     if dense {
         target.make_dense();
     }
-    for (place, value) in all.into_iter().enumerate().filter(|(_, value)| *value != 0) {
-        target.raise(place, value);
+    for (index, value) in merged.into_iter().enumerate().filter(|(_, value)| *value != 0) {
+        target.raise(index, value);
     }
     target.invalidate_estimate();
     write(db, &argv[1], &target, 1);
@@ -129,10 +129,10 @@ fn pfdebug(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 /// length.
 fn decode(hll: &Hll) -> CommandResult {
     let runs = hll.runs().ok_or_else(|| CommandError::text("ERR HLL encoding is not sparse"))?;
-    let shown = runs.iter().map(|run| match run.value {
+    let opcodes = runs.iter().map(|run| match run.value {
         0 if run.is_long() => format!("Z:{}", run.len),
         0 => format!("z:{}", run.len),
         value => format!("v:{value},{}", run.len),
     });
-    Ok(Reply::bulk(shown.collect::<Vec<_>>().join(" ")))
+    Ok(Reply::bulk(opcodes.collect::<Vec<_>>().join(" ")))
 }

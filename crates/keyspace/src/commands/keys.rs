@@ -100,9 +100,9 @@ fn type_of(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn rename(db: &mut Db<'_>, argv: &Argv, only_if_free: bool) -> CommandResult {
     let (from, to) = (&argv[1], &argv[2]);
     db.refuse_if_missing(from)?;
-    let done = if only_if_free { Reply::Int(1) } else { Reply::OK };
+    let success = if only_if_free { Reply::Int(1) } else { Reply::OK };
     if from == to {
-        return Ok(if only_if_free { Reply::Int(0) } else { done });
+        return Ok(if only_if_free { Reply::Int(0) } else { success });
     }
     if db.has(to) {
         if only_if_free {
@@ -116,7 +116,7 @@ fn rename(db: &mut Db<'_>, argv: &Argv, only_if_free: bool) -> CommandResult {
     db.changed_by(to, 0);
     db.notify("rename_from", from);
     db.notify("rename_to", to);
-    Ok(done)
+    Ok(success)
 }
 
 fn copy(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
@@ -192,7 +192,7 @@ fn scan(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         return Err(CommandError::Syntax);
     }
     let (next, found) = scan_slots(db, cursor, count as usize);
-    let wanted = |key: &Bytes, db: &mut Db<'_>| {
+    let is_match = |key: &Bytes, db: &mut Db<'_>| {
         pattern.is_none_or(|pattern| matches(pattern, key))
             && match &kind {
                 Some(kind) => db.value(key).is_some_and(|value| kind == value.type_name()),
@@ -200,7 +200,7 @@ fn scan(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
             }
     };
     let hits: Vec<Reply> =
-        found.into_iter().filter(|key| wanted(key, db)).map(Reply::Bulk).collect();
+        found.into_iter().filter(|key| is_match(key, db)).map(Reply::Bulk).collect();
     Ok(Reply::Array(vec![Reply::Bulk(number_word(next)), Reply::Array(hits)]))
 }
 
@@ -321,11 +321,11 @@ fn ttl(db: &mut Db<'_>, argv: &Argv, unit: TimeUnit, relative: bool) -> CommandR
     }
     let Some(at) = db.deadline(key) else { return Ok(Reply::Int(-1)) };
     let ms = if relative { at.saturating_sub(db.now_ms()) } else { at };
-    let shown = match unit {
+    let amount = match unit {
         TimeUnit::Millis => ms,
         TimeUnit::Seconds => (ms + 500) / 1000,
     };
-    Ok(Reply::Int(shown as i64))
+    Ok(Reply::Int(amount as i64))
 }
 
 fn persist(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
@@ -356,11 +356,12 @@ fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 fn object_encoding(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let rules = db.rules;
-    let there = db.look_up_quietly(&argv[2]);
-    let entry = db.keys.get(&argv[2]).filter(|_| there);
+    let is_present = db.look_up_quietly(&argv[2]);
+    let entry = db.keys.get(&argv[2]).filter(|_| is_present);
     Ok(entry.map_or(Reply::Nil, |entry| Reply::bulk(entry.value.encoding_in(rules))))
 }
 
+/// Replies with the constant `number` if the key exists, for `OBJECT REFCOUNT` and `IDLETIME`.
 fn object(db: &mut Db<'_>, argv: &Argv, number: i64) -> CommandResult {
     Ok(if db.look_up_quietly(&argv[2]) { Reply::Int(number) } else { Reply::Nil })
 }

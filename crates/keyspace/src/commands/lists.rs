@@ -99,9 +99,9 @@ impl ListEnd {
     }
 }
 
-fn push(db: &mut Db<'_>, argv: &Argv, end: ListEnd, make: bool) -> CommandResult {
+fn push(db: &mut Db<'_>, argv: &Argv, end: ListEnd, may_create: bool) -> CommandResult {
     let key = &argv[1];
-    if !make && db.get::<List>(key)?.is_none() {
+    if !may_create && db.get::<List>(key)?.is_none() {
         return Ok(Reply::Int(0));
     }
     let list = db.get_or_create::<List>(key)?;
@@ -193,11 +193,11 @@ fn lrem(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(Reply::Int(0)) };
     let before = list.len();
-    let mut left = if count == 0 { usize::MAX } else { count.unsigned_abs() as usize };
+    let mut to_remove = if count == 0 { usize::MAX } else { count.unsigned_abs() as usize };
     let mut keep = |element: &Bytes| {
-        let goes = *element == argv[3] && 0 < left;
-        left -= usize::from(goes);
-        !goes
+        let is_removed = *element == argv[3] && 0 < to_remove;
+        to_remove -= usize::from(is_removed);
+        !is_removed
     };
     if count < 0 {
         let kept: List = list.drain(..).rev().filter(|element| keep(element)).collect();
@@ -217,22 +217,22 @@ fn ltrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let key = &argv[1];
     let Some(list) = db.get_mut::<List>(key)? else { return Ok(Reply::OK) };
     let range = clamp_range(start, end, list.len()).unwrap_or(0..0);
-    let gone = list.len() - range.len();
+    let removed = list.len() - range.len();
     list.truncate(range.end);
     list.drain(..range.start);
     // Clients that watch the key are notified even if nothing was removed, but nothing is propagated then.
-    db.removed(key, gone, "ltrim");
+    db.removed(key, removed, "ltrim");
     Ok(Reply::OK)
 }
 
 fn lpos(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let (mut rank, mut count, mut depth) = (1, None, 0);
+    let (mut rank, mut count, mut max_len) = (1, None, 0);
     for pair in argv[3..].chunks(2) {
         let [option, value] = pair else { return Err(CommandError::Syntax) };
         match lower(option).as_str() {
             "rank" => rank = int(value)?,
             "count" => count = Some(int(value).unwrap_or(-1)),
-            "maxlen" => depth = int(value).unwrap_or(-1),
+            "maxlen" => max_len = int(value).unwrap_or(-1),
             _ => return Err(CommandError::Syntax),
         }
     }
@@ -245,18 +245,18 @@ fn lpos(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     if count.is_some_and(|count| count < 0) {
         return Err(CommandError::text("ERR COUNT can't be negative"));
     }
-    if depth < 0 {
+    if max_len < 0 {
         return Err(CommandError::text("ERR MAXLEN can't be negative"));
     }
     let list = db.get::<List>(&argv[1])?.cloned().unwrap_or_default();
-    let depth = if depth == 0 { list.len() } else { depth as usize };
-    let places: Box<dyn Iterator<Item = usize>> = if rank < 0 {
-        Box::new((0..list.len()).rev().take(depth))
+    let max_len = if max_len == 0 { list.len() } else { max_len as usize };
+    let indices: Box<dyn Iterator<Item = usize>> = if rank < 0 {
+        Box::new((0..list.len()).rev().take(max_len))
     } else {
-        Box::new((0..list.len()).take(depth))
+        Box::new((0..list.len()).take(max_len))
     };
     let limit = count.map_or(1, |count| if count == 0 { usize::MAX } else { count as usize });
-    let hits = places.filter(|&at| list[at] == argv[2]).skip(rank.unsigned_abs() as usize - 1);
+    let hits = indices.filter(|&at| list[at] == argv[2]).skip(rank.unsigned_abs() as usize - 1);
     let mut hits = hits.take(limit).map(|at| Reply::Int(at as i64));
     Ok(match count {
         Some(_) => Reply::Array(hits.collect()),
@@ -298,15 +298,15 @@ fn blocking_pop(db: &mut Db<'_>, argv: &Argv, end: ListEnd) -> CommandResult {
 
 fn blocking_move(db: &mut Db<'_>, argv: &Argv, from: ListEnd, to: ListEnd) -> CommandResult {
     let until = deadline(db.now, &argv[argv.len() - 1])?;
-    let answer = transfer(db, argv, from, to);
+    let result = transfer(db, argv, from, to);
     db.rewrite(match argv.len() {
         4 => command([b"RPOPLPUSH", &argv[1], &argv[2]]),
         _ => {
             Argv::new([Bytes::from_static(b"LMOVE")].into_iter().chain(argv[1..5].iter().cloned()))
         }
     });
-    if answer == Ok(Reply::Nil) {
+    if result == Ok(Reply::Nil) {
         db.wait = Some(KeyWait::to_pop(argv, &argv[1..2], until));
     }
-    answer
+    result
 }

@@ -106,8 +106,8 @@ impl PopArgs {
                 PopSource::Zset { highest } => self.pop_zset(db, key, highest, count)?,
             };
             let Some((name, popped)) = popped else { continue };
-            let counted = self.count.map(|_| number_word(popped.len()));
-            let words = [Bytes::from_static(name), key.clone()].into_iter().chain(counted);
+            let count_word = self.count.map(|_| number_word(popped.len()));
+            let words = [Bytes::from_static(name), key.clone()].into_iter().chain(count_word);
             db.rewrite(Argv::new(words));
             let rest = match self.count {
                 Some(_) => vec![Reply::Array(popped)],
@@ -153,8 +153,8 @@ fn pop_list(
 
 fn parse_positive(word: &[u8], what: &str) -> Result<usize, CommandError> {
     let number = int(word).ok().and_then(|number| usize::try_from(number).ok());
-    let refused = || CommandError::text(format!("ERR {what} should be greater than 0"));
-    number.filter(|&number| 0 < number).ok_or_else(refused)
+    let error = || CommandError::text(format!("ERR {what} should be greater than 0"));
+    number.filter(|&number| 0 < number).ok_or_else(error)
 }
 
 /// Pops, or blocks if all keys are empty. `timeout` is the index of the timeout argument.

@@ -19,7 +19,7 @@ pub const fn rows<E: Executor>() -> &'static [CommandRow<E>] {
 /// The largest negative count, in magnitude. A browser could not hold more, and a real server would run out of memory.
 const MAX_REPEATED: u64 = 1 << 20;
 
-/// The count argument, and whether `WITHVALUES` or `WITHSCORES` was given (`paired`).
+/// The count argument, and whether `WITHVALUES` or `WITHSCORES` was given (`with_values`).
 pub(super) struct SampleArgs {
     count: i64,
     pub(super) with_values: bool,
@@ -52,33 +52,33 @@ impl SampleArgs {
 
     /// Picks indices into a collection of `len` elements.
     pub(super) fn pick(&self, len: usize, rng: &mut Rng) -> Result<Vec<usize>, CommandError> {
-        let often = self.count.unsigned_abs();
+        let amount = self.count.unsigned_abs();
         if len == 0 {
             return Ok(Vec::new());
         }
         if 0 <= self.count {
-            return Ok(distinct_indices(often.min(len as u64) as usize, len, rng));
+            return Ok(distinct_indices(amount.min(len as u64) as usize, len, rng));
         }
-        if MAX_REPEATED < often {
+        if MAX_REPEATED < amount {
             return Err(CommandError::text(format!(
                 "ERR more than {MAX_REPEATED} are not simulated"
             )));
         }
-        Ok((0..often).map(|_| rng.below(len as u64) as usize).collect())
+        Ok((0..amount).map(|_| rng.below(len as u64) as usize).collect())
     }
 }
 
 /// Picks `count` distinct indices below `len` in ascending order, by selection sampling.
 fn distinct_indices(count: usize, len: usize, rng: &mut Rng) -> Vec<usize> {
-    let mut places = Vec::with_capacity(count);
-    for place in 0..len {
-        let missing = count - places.len();
-        let left = len - place;
+    let mut indices = Vec::with_capacity(count);
+    for index in 0..len {
+        let missing = count - indices.len();
+        let left = len - index;
         if missing == left || missing != 0 && rng.below(left as u64) < missing as u64 {
-            places.push(place);
+            indices.push(index);
         }
     }
-    places
+    indices
 }
 
 /// Picks one random element, for a command without a count.
@@ -87,24 +87,24 @@ pub(super) fn pick_one<T: Clone>(all: &[T], rng: &mut Rng) -> Option<T> {
 }
 
 fn zrandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let wanted = SampleArgs::read(&argv[2..], Some("withscores"))?;
+    let sample = SampleArgs::read(&argv[2..], Some("withscores"))?;
     let zset = db.get::<Zset>(&argv[1])?;
     let all: Vec<_> = zset
         .into_iter()
         .flat_map(Zset::iter)
         .map(|(score, member)| (member.clone(), *score))
         .collect();
-    let Some(wanted) = wanted else {
+    let Some(sample) = sample else {
         return Ok(pick_one(&all, db.rng).map_or(Reply::Nil, |(member, _)| Reply::Bulk(member)));
     };
-    let mut places = wanted.pick(all.len(), db.rng)?;
+    let mut indices = sample.pick(all.len(), db.rng)?;
     // Redis returns a whole sorted set in reverse order (`zuiNext`).
-    if all.len() as i64 <= wanted.count {
-        places.reverse();
+    if all.len() as i64 <= sample.count {
+        indices.reverse();
     }
-    let picked = places.into_iter().map(|place| all[place].clone());
+    let picked = indices.into_iter().map(|index| all[index].clone());
     let rows = picked.map(|(member, score)| (Reply::Bulk(member), score_reply(score)));
-    Ok(if wanted.with_values {
+    Ok(if sample.with_values {
         Reply::pairs(rows)
     } else {
         Reply::Array(rows.map(|(member, _)| member).collect())

@@ -86,25 +86,25 @@ fn scard(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 fn sismember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let there = db.get::<Set>(&argv[1])?.is_some_and(|set| set.contains(&argv[2]));
-    Ok(Reply::Int(i64::from(there)))
+    let is_member = db.get::<Set>(&argv[1])?.is_some_and(|set| set.contains(&argv[2]));
+    Ok(Reply::Int(i64::from(is_member)))
 }
 
 fn smismember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let set = db.get::<Set>(&argv[1])?.cloned().unwrap_or_default();
-    let there = |member: &Bytes| Reply::Int(i64::from(set.contains(member)));
-    Ok(Reply::Array(argv[2..].iter().map(there).collect()))
+    let membership = |member: &Bytes| Reply::Int(i64::from(set.contains(member)));
+    Ok(Reply::Array(argv[2..].iter().map(membership).collect()))
 }
 
 fn smove(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (from, to, member) = (&argv[1], &argv[2], &argv[3]);
-    let there = match db.get::<Set>(from)? {
+    let is_member = match db.get::<Set>(from)? {
         None => return Ok(Reply::Int(0)),
         Some(set) => set.contains(member),
     };
     db.get::<Set>(to)?;
-    if from == to || !there {
-        return Ok(Reply::Int(i64::from(there)));
+    if from == to || !is_member {
+        return Ok(Reply::Int(i64::from(is_member)));
     }
     if let Some(set) = db.get_mut::<Set>(from)? {
         set.remove(member);
@@ -162,13 +162,13 @@ fn spop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 fn srandmember(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let wanted = SampleArgs::read(&argv[2..], None)?;
+    let sample = SampleArgs::read(&argv[2..], None)?;
     let all = members(db, &argv[1])?;
-    let Some(wanted) = wanted else {
+    let Some(sample) = sample else {
         return Ok(pick_one(&all, db.rng).map_or(Reply::Nil, Reply::Bulk));
     };
-    let picked = wanted.pick(all.len(), db.rng)?.into_iter();
-    Ok(Reply::Array(picked.map(|place| Reply::Bulk(all[place].clone())).collect()))
+    let picked = sample.pick(all.len(), db.rng)?.into_iter();
+    Ok(Reply::Array(picked.map(|index| Reply::Bulk(all[index].clone())).collect()))
 }
 
 /// How sets are combined.
@@ -190,14 +190,14 @@ impl SetOperation {
     }
 }
 
-fn combine(db: &mut Db<'_>, keys: &[Bytes], how: SetOperation) -> Result<Set, CommandError> {
+fn combine(db: &mut Db<'_>, keys: &[Bytes], operation: SetOperation) -> Result<Set, CommandError> {
     let mut sets = Vec::with_capacity(keys.len());
     for key in keys {
         sets.push(db.get::<Set>(key)?.cloned().unwrap_or_default());
     }
     let Some((first, others)) = sets.split_first() else { return Ok(Set::default()) };
     let mut result = Set::default();
-    let belongs = |member: &&Bytes| match how {
+    let belongs = |member: &&Bytes| match operation {
         SetOperation::Intersection => others.iter().all(|set| set.contains(member)),
         SetOperation::Union => true,
         SetOperation::Difference => !others.iter().any(|set| set.contains(member)),
@@ -205,7 +205,7 @@ fn combine(db: &mut Db<'_>, keys: &[Bytes], how: SetOperation) -> Result<Set, Co
     first.iter().filter(belongs).for_each(|member| {
         result.insert(member.clone());
     });
-    if let SetOperation::Union = how {
+    if let SetOperation::Union = operation {
         for member in others.iter().flat_map(Set::iter) {
             result.insert(member.clone());
         }
@@ -213,19 +213,19 @@ fn combine(db: &mut Db<'_>, keys: &[Bytes], how: SetOperation) -> Result<Set, Co
     Ok(result)
 }
 
-fn combined(db: &mut Db<'_>, argv: &Argv, how: SetOperation) -> CommandResult {
-    let set = combine(db, &argv[1..], how)?;
+fn combined(db: &mut Db<'_>, argv: &Argv, operation: SetOperation) -> CommandResult {
+    let set = combine(db, &argv[1..], operation)?;
     Ok(Reply::Set(set.iter().cloned().map(Reply::Bulk).collect()))
 }
 
-fn store(db: &mut Db<'_>, argv: &Argv, how: SetOperation) -> CommandResult {
-    let set = combine(db, &argv[2..], how)?;
+fn store(db: &mut Db<'_>, argv: &Argv, operation: SetOperation) -> CommandResult {
+    let set = combine(db, &argv[2..], operation)?;
     let len = set.len() as i64;
     match len {
         0 => db.clear(&argv[1]),
         _ => {
             db.set(&argv[1], set);
-            db.notify(how.stored_event(), &argv[1]);
+            db.notify(operation.stored_event(), &argv[1]);
         }
     }
     Ok(Reply::Int(len))
@@ -270,7 +270,7 @@ pub(super) fn scan_reply(argv: &Argv, rows: Vec<Vec<Bytes>>) -> CommandResult {
             _ => return Err(CommandError::Syntax),
         }
     }
-    let wanted = |row: &Vec<Bytes>| pattern.as_ref().is_none_or(|p| matches(p, &row[0]));
-    let hits = rows.into_iter().filter(wanted).flatten().map(Reply::Bulk).collect();
+    let is_match = |row: &Vec<Bytes>| pattern.as_ref().is_none_or(|p| matches(p, &row[0]));
+    let hits = rows.into_iter().filter(is_match).flatten().map(Reply::Bulk).collect();
     Ok(Reply::Array(vec![Reply::Bulk(number_word(0)), Reply::Array(hits)]))
 }

@@ -153,21 +153,21 @@ fn elements(db: &mut Db<'_>, key: &Bytes) -> Result<Vec<Bytes>, CommandError> {
 
 fn sort(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = options(db, argv)?;
-    let mut all = elements(db, &argv[1])?;
+    let mut items = elements(db, &argv[1])?;
     let is_set =
         db.without_counting_lookups(|db| matches!(db.value(&argv[1]), Some(Value::Set(_))));
     // Reversing before and after the sort keeps equal elements in their original order.
     if options.descending && !options.unsorted {
-        all.reverse();
+        items.reverse();
     }
     let mut sorted = match options.unsorted {
         // A set's order may differ on replicas, so it is sorted before it is stored.
-        true if is_set && options.store.is_some() => by_weight(all, Bytes::clone),
-        true => all,
+        true if is_set && options.store.is_some() => by_weight(items, Bytes::clone),
+        true => items,
         false if options.by_bytes => {
-            by_weight(all, |element| weight_in_bytes(db, &options, element))
+            by_weight(items, |element| weight_in_bytes(db, &options, element))
         }
-        false => by_number(db, &options, all)?,
+        false => by_number(db, &options, items)?,
     };
     let has_no_order = options.unsorted && is_set && options.store.is_none();
     if options.descending && !has_no_order {
@@ -178,19 +178,19 @@ fn sort(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         let count = usize::try_from(count).unwrap_or(usize::MAX);
         sorted = sorted.into_iter().skip(offset).take(count).collect();
     }
-    let told: Vec<Option<Bytes>> = match &options.get[..] {
+    let results: Vec<Option<Bytes>> = match &options.get[..] {
         [] => sorted.into_iter().map(Some).collect(),
         patterns => {
-            let of = |element| patterns.iter().map(move |pattern| (pattern, element));
-            let pairs: Vec<_> = sorted.iter().flat_map(of).collect();
+            let with_patterns = |element| patterns.iter().map(move |pattern| (pattern, element));
+            let pairs: Vec<_> = sorted.iter().flat_map(with_patterns).collect();
             pairs.into_iter().map(|(pattern, element)| look_up(db, pattern, element)).collect()
         }
     };
     match &options.store {
         None => {
-            Ok(Reply::Array(told.into_iter().map(|t| t.map_or(Reply::Nil, Reply::Bulk)).collect()))
+            Ok(Reply::Array(results.into_iter().map(|t| t.map_or(Reply::Nil, Reply::Bulk)).collect()))
         }
-        Some(target) => Ok(store(db, target, told)),
+        Some(target) => Ok(store(db, target, results)),
     }
 }
 
@@ -202,8 +202,8 @@ fn weight_in_bytes(db: &mut Db<'_>, options: &Options, element: &Bytes) -> Optio
     }
 }
 
-fn by_weight<W: Ord>(all: Vec<Bytes>, mut weight: impl FnMut(&Bytes) -> W) -> Vec<Bytes> {
-    let mut weighed: Vec<(W, Bytes)> = all.into_iter().map(|e| (weight(&e), e)).collect();
+fn by_weight<W: Ord>(items: Vec<Bytes>, mut weight: impl FnMut(&Bytes) -> W) -> Vec<Bytes> {
+    let mut weighed: Vec<(W, Bytes)> = items.into_iter().map(|e| (weight(&e), e)).collect();
     weighed.arrange(|(a, _), (b, _)| a.cmp(b));
     weighed.into_iter().map(|(_, element)| element).collect()
 }
@@ -212,10 +212,10 @@ fn by_weight<W: Ord>(all: Vec<Bytes>, mut weight: impl FnMut(&Bytes) -> W) -> Ve
 fn by_number(
     db: &mut Db<'_>,
     options: &Options,
-    all: Vec<Bytes>,
+    items: Vec<Bytes>,
 ) -> Result<Vec<Bytes>, CommandError> {
-    let mut numbered = Vec::with_capacity(all.len());
-    for element in all {
+    let mut numbered = Vec::with_capacity(items.len());
+    for element in items {
         let digits = weight_in_bytes(db, options, &element).filter(|digits| !digits.is_empty());
         let number = float(digits.as_deref().unwrap_or(b"0"));
         let not_a_number = "ERR One or more scores can't be converted into double";
@@ -226,14 +226,14 @@ fn by_number(
     Ok(numbered.into_iter().map(|(_, element)| element).collect())
 }
 
-fn store(db: &mut Db<'_>, target: &Bytes, told: Vec<Option<Bytes>>) -> Reply {
-    let len = told.len() as i64;
+fn store(db: &mut Db<'_>, target: &Bytes, results: Vec<Option<Bytes>>) -> Reply {
+    let len = results.len() as i64;
     match len {
         0 => {
             db.clear(target);
         }
         _ => {
-            let list = told.into_iter().map(Option::unwrap_or_default).collect::<List>();
+            let list = results.into_iter().map(Option::unwrap_or_default).collect::<List>();
             db.set_all(target, list, len as usize);
             db.notify("sortstore", target);
         }

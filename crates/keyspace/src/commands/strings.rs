@@ -68,8 +68,8 @@ pub(super) struct Options {
 
 impl Options {
     fn may_compare(&self, db: &Db<'_>, equal: bool) -> bool {
-        let exists = if equal { db.rules.set_if_equal } else { db.rules.set_if_not_equal };
-        exists && !self.only_if_exists && !self.only_if_missing && self.compare.is_none()
+        let is_supported = if equal { db.rules.set_if_equal } else { db.rules.set_if_not_equal };
+        is_supported && !self.only_if_exists && !self.only_if_missing && self.compare.is_none()
     }
 }
 
@@ -77,12 +77,12 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = options(db, argv, 3, "set")?;
     let key = &argv[1];
     let before = if options.get { Some(get(db, key)?) } else { None };
-    let there = db.has(key);
-    let differs = match &options.compare {
+    let exists = db.has(key);
+    let fails_comparison = match &options.compare {
         Some((equal, value)) => (get(db, key)? == Reply::Bulk(value.clone())) != *equal,
         None => false,
     };
-    if differs || options.only_if_missing && there || options.only_if_exists && !there {
+    if fails_comparison || options.only_if_missing && exists || options.only_if_exists && !exists {
         return Ok(before.unwrap_or(Reply::Nil));
     }
     let value = Text::from(argv[2].clone());
@@ -107,6 +107,7 @@ fn set(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(before.unwrap_or(Reply::OK))
 }
 
+/// Parses the options from index `from` on. `name` is the command: `set`, `getex` or `msetex`.
 pub(super) fn options(
     db: &Db<'_>,
     argv: &[Bytes],
@@ -115,14 +116,14 @@ pub(super) fn options(
 ) -> Result<Options, CommandError> {
     let mut options = Options::default();
     let mut words = argv[from..].iter();
-    let (is_set, sets) = (name == "set", name != "getex");
+    let (is_set, stores_value) = (name == "set", name != "getex");
     while let Some(word) = words.next() {
-        let timed = options.expires.is_some() || options.keep_ttl || options.persist;
+        let has_ttl_option = options.expires.is_some() || options.keep_ttl || options.persist;
         match lower(word).as_str() {
-            "nx" if sets && !options.only_if_exists && options.compare.is_none() => {
+            "nx" if stores_value && !options.only_if_exists && options.compare.is_none() => {
                 options.only_if_missing = true
             }
-            "xx" if sets && !options.only_if_missing && options.compare.is_none() => {
+            "xx" if stores_value && !options.only_if_missing && options.compare.is_none() => {
                 options.only_if_exists = true
             }
             test @ ("ifeq" | "ifne") if is_set && options.may_compare(db, test == "ifeq") => {
@@ -133,9 +134,9 @@ pub(super) fn options(
                 return Err(CommandError::text("ERR SET with a digest is not simulated"));
             }
             "get" if is_set => options.get = true,
-            "keepttl" if sets && !timed => options.keep_ttl = true,
-            "persist" if !sets && !timed => options.persist = true,
-            unit @ ("ex" | "px" | "exat" | "pxat") if !timed => {
+            "keepttl" if stores_value && !has_ttl_option => options.keep_ttl = true,
+            "persist" if !stores_value && !has_ttl_option => options.persist = true,
+            unit @ ("ex" | "px" | "exat" | "pxat") if !has_ttl_option => {
                 let time = words.next().ok_or(CommandError::Syntax)?;
                 options.expires = Some(expiry_time_ms(db.now_ms(), unit, int(time)?, name)?);
             }
@@ -166,6 +167,7 @@ fn setnx(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     Ok(Reply::Int(1))
 }
 
+/// `SETEX` or `PSETEX`. `scale` is the milliseconds per unit of the timeout: 1000 or 1.
 fn setex(db: &mut Db<'_>, argv: &Argv, scale: i64) -> CommandResult {
     let name = if scale == 1 { "psetex" } else { "setex" };
     let unit = if scale == 1 { "px" } else { "ex" };
@@ -344,11 +346,11 @@ fn incrbyfloat(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 }
 
 fn lcs(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let strings = |_| CommandError::text("ERR The specified keys must contain string values");
+    let not_strings = |_| CommandError::text("ERR The specified keys must contain string values");
     argv[1..3].iter().for_each(|key| _ = db.value(key));
     db.stop_counting_lookups();
-    let a = bytes_of(db, &argv[1]).map_err(strings)?;
-    let b = bytes_of(db, &argv[2]).map_err(strings)?;
+    let a = bytes_of(db, &argv[1]).map_err(not_strings)?;
+    let b = bytes_of(db, &argv[2]).map_err(not_strings)?;
     let only_length = lcs_asks_for_length(&argv[3..])?;
     let width = b.len() + 1;
     if db.max_string_len < (a.len() as u64 + 1) * width as u64 * 4 {
@@ -356,26 +358,26 @@ fn lcs(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         return Err(CommandError::text(text));
     }
     // The cell in row `i` and column `j` is the length for the first `i` bytes of `a` and the first `j` of `b`.
-    let mut best = vec![0u32; (a.len() + 1) * width];
+    let mut lengths = vec![0u32; (a.len() + 1) * width];
     for (i, x) in a.iter().enumerate() {
         for (j, y) in b.iter().enumerate() {
-            best[(i + 1) * width + j + 1] = if x == y {
-                best[i * width + j] + 1
+            lengths[(i + 1) * width + j + 1] = if x == y {
+                lengths[i * width + j] + 1
             } else {
-                best[i * width + j + 1].max(best[(i + 1) * width + j])
+                lengths[i * width + j + 1].max(lengths[(i + 1) * width + j])
             };
         }
     }
     let (mut i, mut j, mut common) = (a.len(), b.len(), Vec::new());
     if only_length {
-        return Ok(Reply::Int(i64::from(best[i * width + j])));
+        return Ok(Reply::Int(i64::from(lengths[i * width + j])));
     }
     // Several subsequences can be the longest. Redis walks back from the ends, and shortens `b` on a tie.
     while 0 < i && 0 < j {
         if a[i - 1] == b[j - 1] {
             common.push(a[i - 1]);
             (i, j) = (i - 1, j - 1);
-        } else if best[i * width + j - 1] < best[(i - 1) * width + j] {
+        } else if lengths[i * width + j - 1] < lengths[(i - 1) * width + j] {
             i -= 1;
         } else {
             j -= 1;

@@ -77,8 +77,8 @@ fn delete(db: &mut Db<'_>, key: &Bytes) -> CommandResult {
 
 /// Deletes the string at `key` if it equals `value` or, when `equal` is false, if it differs.
 fn delete_if(db: &mut Db<'_>, key: &Bytes, value: &Bytes, equal: bool) -> CommandResult {
-    let holds = db.get::<Text>(key)?.is_some_and(|text| (text.bytes == *value) == equal);
-    if holds { delete(db, key) } else { Ok(Reply::Int(0)) }
+    let should_delete = db.get::<Text>(key)?.is_some_and(|text| (text.bytes == *value) == equal);
+    if should_delete { delete(db, key) } else { Ok(Reply::Int(0)) }
 }
 
 fn delex(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
@@ -98,6 +98,7 @@ fn delex(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
 }
 
+/// `MSETEX`. `bad_count` and `too_few` are error texts, which Redis and Valkey word differently.
 fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> CommandResult {
     let count =
         int(&argv[1]).ok().and_then(|count| i32::try_from(count).ok()).filter(|count| 0 < *count);
@@ -106,9 +107,9 @@ fn msetex(db: &mut Db<'_>, argv: &Argv, bad_count: &str, too_few: &str) -> Comma
         .saturating_add(2);
     let pairs = argv.get(2..end).ok_or_else(|| CommandError::text(too_few))?;
     let options = options(db, argv, end, "msetex")?;
-    let present = pairs.iter().step_by(2).filter(|key| db.has(key)).count();
-    if options.only_if_missing && present != 0
-        || options.only_if_exists && present != pairs.len() / 2
+    let existing_count = pairs.iter().step_by(2).filter(|key| db.has(key)).count();
+    if options.only_if_missing && existing_count != 0
+        || options.only_if_exists && existing_count != pairs.len() / 2
     {
         return Ok(Reply::Int(0));
     }

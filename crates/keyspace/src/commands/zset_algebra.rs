@@ -124,16 +124,16 @@ enum OutputMode {
 fn parse_args(
     db: &mut Db<'_>,
     argv: &Argv,
-    at: usize,
+    count_at: usize,
     operation: Operation,
-    form: OutputMode,
+    mode: OutputMode,
 ) -> Result<CombineArgs, CommandError> {
-    let count = int(&argv[at])?;
+    let count = int(&argv[count_at])?;
     let name = lower(&argv[0]);
-    let none =
+    let no_keys =
         || CommandError::text(format!("ERR at least 1 input key is needed for '{name}' command"));
-    let count = usize::try_from(count).ok().filter(|&count| 0 < count).ok_or_else(none)?;
-    let rest = &argv[at + 1..];
+    let count = usize::try_from(count).ok().filter(|&count| 0 < count).ok_or_else(no_keys)?;
+    let rest = &argv[count_at + 1..];
     if rest.len() < count {
         return Err(CommandError::Syntax);
     }
@@ -142,7 +142,7 @@ fn parse_args(
         keys.iter().map(|key| source(db, key)).collect();
     let mut parsed =
         CombineArgs { sources: sources?, aggregate: Aggregate::Sum, with_scores: false, limit: 0 };
-    parsed.options(words, operation, form)?;
+    parsed.options(words, operation, mode)?;
     Ok(parsed)
 }
 
@@ -168,12 +168,12 @@ impl CombineArgs {
         &mut self,
         mut words: &[Bytes],
         operation: Operation,
-        form: OutputMode,
+        mode: OutputMode,
     ) -> Result<(), CommandError> {
-        let combines = operation != Operation::Diff && form != OutputMode::Count;
+        let accepts_weights = operation != Operation::Diff && mode != OutputMode::Count;
         while let Some((word, rest)) = words.split_first() {
             words = match lower(word).as_str() {
-                "weights" if combines && self.sources.len() <= rest.len() => {
+                "weights" if accepts_weights && self.sources.len() <= rest.len() => {
                     let (weights, rest) = rest.split_at(self.sources.len());
                     for (source, word) in self.sources.iter_mut().zip(weights) {
                         source.weight = float(word)
@@ -181,15 +181,15 @@ impl CombineArgs {
                     }
                     rest
                 }
-                "aggregate" if combines && !rest.is_empty() => {
+                "aggregate" if accepts_weights && !rest.is_empty() => {
                     self.aggregate = aggregate(&rest[0])?;
                     &rest[1..]
                 }
-                "withscores" if form == OutputMode::Reply => {
+                "withscores" if mode == OutputMode::Reply => {
                     self.with_scores = true;
                     rest
                 }
-                "limit" if form == OutputMode::Count && !rest.is_empty() => {
+                "limit" if mode == OutputMode::Count && !rest.is_empty() => {
                     let limit = int(&rest[0]).ok().and_then(|limit| usize::try_from(limit).ok());
                     let negative = || CommandError::text("ERR LIMIT can't be negative");
                     self.limit = limit.ok_or_else(negative)?;
@@ -217,8 +217,8 @@ impl CombineArgs {
         for source in &self.sources {
             for (member, score) in &source.rows {
                 let score = zero_if_nan(source.weight * score);
-                let all = scores.get(member).map_or(score, |&all| self.aggregate.of(all, score));
-                scores.insert(member, all);
+                let total = scores.get(member).map_or(score, |&total| self.aggregate.of(total, score));
+                scores.insert(member, total);
             }
         }
         zset(scores.into_iter())
@@ -230,8 +230,8 @@ impl CombineArgs {
             others.iter().map(|source| (source.weight, source.index())).collect();
         zset(first.rows.iter().filter_map(|(member, score)| {
             let start = zero_if_nan(first.weight * score);
-            let total = others.iter().try_fold(start, |all, (weight, scores)| {
-                Some(self.aggregate.of(all, weight * scores.get(member)?))
+            let total = others.iter().try_fold(start, |so_far, (weight, scores)| {
+                Some(self.aggregate.of(so_far, weight * scores.get(member)?))
             });
             Some((member, total?))
         }))
@@ -240,8 +240,8 @@ impl CombineArgs {
     fn difference(&self) -> Zset {
         let Some((first, others)) = self.sources.split_first() else { return Zset::default() };
         let others: Vec<BTreeMap<&Bytes, f64>> = others.iter().map(Source::index).collect();
-        let alone = |member: &Bytes| !others.iter().any(|scores| scores.contains_key(member));
-        let rows = first.rows.iter().filter(|(member, _)| alone(member));
+        let is_only_in_first = |member: &Bytes| !others.iter().any(|scores| scores.contains_key(member));
+        let rows = first.rows.iter().filter(|(member, _)| is_only_in_first(member));
         zset(rows.map(|(member, score)| (member, *score)))
     }
 }
@@ -286,6 +286,7 @@ fn reply_with_result(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> Comm
     })
 }
 
+/// `ZUNIONSTORE`, `ZINTERSTORE` or `ZDIFFSTORE`.
 fn stored(db: &mut Db<'_>, argv: &Argv, operation: Operation) -> CommandResult {
     let zset = parse_args(db, argv, 2, operation, OutputMode::Store)?.result(operation);
     let event = match operation {

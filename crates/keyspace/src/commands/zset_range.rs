@@ -92,11 +92,11 @@ impl Range {
                 zset.iter().skip(skip).take(count).cloned().collect()
             };
         }
-        let inside = |(score, member): &&(Score, Bytes)| self.contains(score.get(), member);
+        let is_inside = |(score, member): &&(Score, Bytes)| self.contains(score.get(), member);
         if reversed {
-            zset.iter().rev().filter(inside).cloned().collect()
+            zset.iter().rev().filter(is_inside).cloned().collect()
         } else {
-            zset.iter().filter(inside).cloned().collect()
+            zset.iter().filter(is_inside).cloned().collect()
         }
     }
 
@@ -175,21 +175,21 @@ impl RangeOptions {
         by: RangeKind,
         reversed: bool,
     ) -> Result<RangeOptions, CommandError> {
-        let (any, store) = (name == "zrange" || name == "zrangestore", name == "zrangestore");
+        let (is_generic, is_store) = (name == "zrange" || name == "zrangestore", name == "zrangestore");
         let mut opts = RangeOptions { by, reversed, with_scores: false, offset: 0, count: -1 };
         let mut words = words.iter();
         while let Some(word) = words.next() {
             match lower(word).as_str() {
-                "withscores" if !store => opts.with_scores = true,
+                "withscores" if !is_store => opts.with_scores = true,
                 "limit" => match (words.next(), words.next()) {
                     (Some(offset), Some(count)) => {
                         (opts.offset, opts.count) = (int(offset)?, int(count)?);
                     }
                     _ => return Err(CommandError::Syntax),
                 },
-                "rev" if any => opts.reversed = true,
-                "byscore" if any => opts.by = RangeKind::Score,
-                "bylex" if any => opts.by = RangeKind::Member,
+                "rev" if is_generic => opts.reversed = true,
+                "byscore" if is_generic => opts.by = RangeKind::Score,
+                "bylex" if is_generic => opts.by = RangeKind::Member,
                 _ => return Err(CommandError::Syntax),
             }
         }
@@ -219,8 +219,8 @@ impl RangeOptions {
         key: &Bytes,
         ends: (&Bytes, &Bytes),
     ) -> Result<Vec<(Score, Bytes)>, CommandError> {
-        let swapped = self.reversed && self.by != RangeKind::Rank;
-        let (low, high) = if swapped { (ends.1, ends.0) } else { ends };
+        let is_swapped = self.reversed && self.by != RangeKind::Rank;
+        let (low, high) = if is_swapped { (ends.1, ends.0) } else { ends };
         let range = Range::parse(self.by, low, high)?;
         let rows = range.rows(&zset_at(db, key)?, self.reversed);
         if self.by == RangeKind::Rank {

@@ -51,27 +51,27 @@ struct ZaddOptions {
 impl ZaddOptions {
     /// Parses the leading options, and returns how many arguments they take.
     fn parse(words: &[Bytes]) -> Result<(ZaddOptions, usize), CommandError> {
-        let mut adding = ZaddOptions::default();
-        let mut taken = 0;
+        let mut options = ZaddOptions::default();
+        let mut option_count = 0;
         for word in words {
             match lower(word).as_str() {
-                "nx" => adding.only_new = true,
-                "xx" => adding.only_existing = true,
-                "gt" => adding.only_greater = true,
-                "lt" => adding.only_less = true,
-                "ch" => adding.count_changed = true,
-                "incr" => adding.increment = true,
+                "nx" => options.only_new = true,
+                "xx" => options.only_existing = true,
+                "gt" => options.only_greater = true,
+                "lt" => options.only_less = true,
+                "ch" => options.count_changed = true,
+                "incr" => options.increment = true,
                 _ => break,
             }
-            taken += 1;
+            option_count += 1;
         }
-        let pairs = words.len() - taken;
+        let pairs = words.len() - option_count;
         if pairs == 0 || !pairs.is_multiple_of(2) {
             return Err(CommandError::Syntax);
         }
         let ZaddOptions {
             only_new: nx, only_existing: xx, only_greater: gt, only_less: lt, ..
-        } = adding;
+        } = options;
         if nx && xx {
             return Err(CommandError::text(
                 "ERR XX and NX options at the same time are not compatible",
@@ -82,12 +82,12 @@ impl ZaddOptions {
                 "ERR GT, LT, and/or NX options at the same time are not compatible",
             ));
         }
-        if adding.increment && pairs != 2 {
+        if options.increment && pairs != 2 {
             return Err(CommandError::text(
                 "ERR INCR option supports a single increment-element pair",
             ));
         }
-        Ok((adding, taken))
+        Ok((options, option_count))
     }
     /// A member's new score, given its old score `before` and the argument `asked`. `None` if the options rule out the
     /// update.
@@ -108,23 +108,23 @@ impl ZaddOptions {
 }
 
 pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let (adding, taken) = ZaddOptions::parse(&argv[2..])?;
+    let (options, option_count) = ZaddOptions::parse(&argv[2..])?;
     let mut pairs = Vec::new();
-    for pair in argv[2 + taken..].as_chunks::<2>().0 {
+    for pair in argv[2 + option_count..].as_chunks::<2>().0 {
         pairs.push((float(&pair[0])?, &pair[1]));
     }
     let key = &argv[1];
-    if adding.only_existing && db.get::<Zset>(key)?.is_none() {
-        return Ok(if adding.increment { Reply::Nil } else { Reply::Int(0) });
+    if options.only_existing && db.get::<Zset>(key)?.is_none() {
+        return Ok(if options.increment { Reply::Nil } else { Reply::Int(0) });
     }
     let zset = db.get_or_create::<Zset>(key)?;
-    let (mut added, mut changed, mut last) = (0, 0, Reply::Nil);
+    let (mut added, mut changed, mut last_score) = (0, 0, Reply::Nil);
     let mut failure = None;
     for (asked, member) in pairs {
         let before = zset.score(member);
-        match adding.score(before, asked) {
-            Err(refused) => {
-                failure = Some(refused);
+        match options.score(before, asked) {
+            Err(error) => {
+                failure = Some(error);
                 break;
             }
             Ok(None) => {}
@@ -132,20 +132,20 @@ pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
                 zset.set(member, score);
                 added += i64::from(before.is_none());
                 changed += i64::from(before != Some(score));
-                last = score_reply(score);
+                last_score = score_reply(score);
             }
         }
     }
     if 0 < changed {
         db.changed_by(key, changed as usize);
-        db.notify(if adding.increment { "zincr" } else { "zadd" }, key);
+        db.notify(if options.increment { "zincr" } else { "zadd" }, key);
     }
     db.drop_if_empty(key);
-    if let Some(refused) = failure {
-        return Err(refused);
+    if let Some(error) = failure {
+        return Err(error);
     }
-    Ok(match adding {
-        ZaddOptions { increment: true, .. } => last,
+    Ok(match options {
+        ZaddOptions { increment: true, .. } => last_score,
         ZaddOptions { count_changed: true, .. } => Reply::Int(changed),
         _ => Reply::Int(added),
     })
@@ -154,8 +154,8 @@ pub(super) fn zadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 fn zincrby(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let by = float(&argv[2])?;
     let before = score_of(db, &argv[1], &argv[3])?;
-    let adding = ZaddOptions { increment: true, ..ZaddOptions::default() };
-    let Some(score) = adding.score(before, by)? else { return Ok(Reply::Nil) };
+    let options = ZaddOptions { increment: true, ..ZaddOptions::default() };
+    let Some(score) = options.score(before, by)? else { return Ok(Reply::Nil) };
     db.get_or_create::<Zset>(&argv[1])?.set(&argv[3], score);
     if before != Some(score) {
         db.changed(&argv[1]);

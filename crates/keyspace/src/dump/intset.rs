@@ -25,18 +25,18 @@ pub(super) fn write(members: &[i64]) -> Vec<u8> {
 
 /// Decodes an intset into its members as decimal strings.
 pub(super) fn read(bytes: &[u8]) -> Option<Vec<Bytes>> {
-    let mut from = Reader(bytes);
-    let width = u32::from_le_bytes(from.array()?);
-    let len = u32::from_le_bytes(from.array()?);
+    let mut reader = Reader(bytes);
+    let width = u32::from_le_bytes(reader.array()?);
+    let len = u32::from_le_bytes(reader.array()?);
     let mut members = Vec::new();
     for _ in 0..len {
         let n = match width {
-            2 => i64::from(i16::from_le_bytes(from.array()?)),
-            4 => i64::from(i32::from_le_bytes(from.array()?)),
-            8 => i64::from_le_bytes(from.array()?),
+            2 => i64::from(i16::from_le_bytes(reader.array()?)),
+            4 => i64::from(i32::from_le_bytes(reader.array()?)),
+            8 => i64::from_le_bytes(reader.array()?),
             _ => return None,
         };
         members.push(Bytes::from(n.to_string()));
     }
-    from.0.is_empty().then_some(members)
+    reader.0.is_empty().then_some(members)
 }

@@ -64,13 +64,14 @@ impl ListpackWriter {
         self.bytes.push(kind);
         self.bytes.extend_from_slice(bytes);
     }
+    /// Appends the length of the entry that starts at byte `begin`, and counts the entry.
     fn end_entry(&mut self, begin: usize) {
         let len = self.bytes.len() - begin;
         let groups = back_len(len);
         for group in (0..groups).rev() {
-            let seven = (len >> (7 * group)) as u8 & 0x7F;
+            let seven_bits = (len >> (7 * group)) as u8 & 0x7F;
             // The high bit is set in all but the first byte, which tells a backward reader to continue.
-            self.bytes.push(if group + 1 == groups { seven } else { seven | 0x80 });
+            self.bytes.push(if group + 1 == groups { seven_bits } else { seven_bits | 0x80 });
         }
         self.count += 1;
     }
@@ -137,6 +138,7 @@ pub(super) fn read(bytes: &[u8]) -> Option<Vec<Bytes>> {
     (from.0 == [END] && size as usize == bytes.len()).then_some(entries)
 }
 
+/// Reads one entry, without its trailing length. The first byte gives the encoding.
 fn entry(from: &mut Reader<'_>) -> Option<Bytes> {
     let [first] = from.array()?;
     let integer = match first {

@@ -23,8 +23,8 @@ pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
     let mut at = 0;
     while at + 2 < input.len() {
         let slot = hash(input, at);
-        let seen = std::mem::replace(&mut table[slot], at + 1);
-        let found = seen.checked_sub(1).filter(|&from| at - from - 1 < MAX_OFFSET && from > 0);
+        let previous = std::mem::replace(&mut table[slot], at + 1);
+        let found = previous.checked_sub(1).filter(|&from| at - from - 1 < MAX_OFFSET && from > 0);
         let found = found.filter(|&from| input[from..from + 3] == input[at..at + 3]);
         let Some(from) = found else {
             if limit <= out.bytes.len() {
@@ -34,8 +34,8 @@ pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
             at += 1;
             continue;
         };
-        let open = usize::from(out.literals == 0);
-        if limit + open <= out.bytes.len() + 4 {
+        let empty_run_bytes = usize::from(out.literals == 0);
+        if limit + empty_run_bytes <= out.bytes.len() + 4 {
             return None;
         }
         let len = match_len(input, from, at);
@@ -45,8 +45,8 @@ pub(super) fn compress(input: &[u8], limit: usize) -> Option<Vec<u8>> {
             break;
         }
         // Only the last two positions of a match are added to the hash table.
-        for place in [at - 2, at - 1] {
-            table[hash(input, place)] = place + 1;
+        for position in [at - 2, at - 1] {
+            table[hash(input, position)] = position + 1;
         }
     }
     if limit < out.bytes.len() + 3 {
@@ -72,8 +72,8 @@ pub(super) fn decompress(mut input: &[u8], len: usize) -> Option<Vec<u8>> {
         if count == 7 {
             count += usize::from(*input.split_off_first()?);
         }
-        let far = (first & 0x1F) << 8 | usize::from(*input.split_off_first()?);
-        let from = out.len().checked_sub(far + 1)?;
+        let distance = (first & 0x1F) << 8 | usize::from(*input.split_off_first()?);
+        let from = out.len().checked_sub(distance + 1)?;
         for n in 0..count + 2 {
             out.push(out[from + n]);
         }
@@ -87,13 +87,13 @@ pub(super) fn decompress(mut input: &[u8], len: usize) -> Option<Vec<u8>> {
 /// The length of the match between positions `from` and `at`, whose first three bytes are known to be equal.
 fn match_len(input: &[u8], from: usize, at: usize) -> usize {
     // The last two bytes are never a part of a match.
-    let most = MAX_MATCH_LEN.min((input.len() - at).saturating_sub(2)).max(3);
-    (3..most).take_while(|&n| input[from + n] == input[at + n]).last().map_or(3, |n| n + 1)
+    let max_len = MAX_MATCH_LEN.min((input.len() - at).saturating_sub(2)).max(3);
+    (3..max_len).take_while(|&n| input[from + n] == input[at + n]).last().map_or(3, |n| n + 1)
 }
 
 fn hash(input: &[u8], at: usize) -> usize {
-    let three = u32::from_be_bytes([0, input[at], input[at + 1], input[at + 2]]);
-    ((three >> 8).wrapping_sub(three.wrapping_mul(5)) as usize) & (TABLE_SIZE - 1)
+    let three_bytes = u32::from_be_bytes([0, input[at], input[at + 1], input[at + 2]]);
+    ((three_bytes >> 8).wrapping_sub(three_bytes.wrapping_mul(5)) as usize) & (TABLE_SIZE - 1)
 }
 
 /// The compressed output so far, and the number of literals in its open run.
@@ -120,16 +120,16 @@ impl Output {
         self.literals = 0;
         self.bytes.push(0);
     }
-    fn reference(&mut self, len: usize, far: usize) {
+    fn reference(&mut self, len: usize, distance: usize) {
         self.end_run();
         self.bytes.pop();
         let len = len - 2;
-        let high = (far >> 8) as u8;
+        let high = (distance >> 8) as u8;
         match len {
             0..7 => self.bytes.push((len << 5) as u8 | high),
             _ => self.bytes.extend_from_slice(&[7 << 5 | high, (len - 7) as u8]),
         }
-        self.bytes.push(far as u8);
+        self.bytes.push(distance as u8);
         self.bytes.push(0);
     }
     fn finish(mut self) -> Vec<u8> {

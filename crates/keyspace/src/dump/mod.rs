@@ -109,22 +109,22 @@ pub fn append_checksum(out: &mut Vec<u8>) {
 fn list_nodes(list: &List) -> Vec<(u64, Vec<u8>)> {
     let mut nodes: Vec<(u64, Vec<u8>)> = Vec::new();
     let mut pack = listpack::ListpackWriter::new();
-    let mut any = false;
+    let mut pack_has_entries = false;
     for element in list {
         let is_large = LIST_NODE < element.len();
-        if any && (is_large || LIST_NODE < pack.size() + element.len() + LIST_ENTRY) {
+        if pack_has_entries && (is_large || LIST_NODE < pack.size() + element.len() + LIST_ENTRY) {
             let full = std::mem::replace(&mut pack, listpack::ListpackWriter::new());
             nodes.push((PACKED, full.finish()));
-            any = false;
+            pack_has_entries = false;
         }
         if is_large {
             nodes.push((PLAIN, element.to_vec()));
         } else {
             pack.string(element);
-            any = true;
+            pack_has_entries = true;
         }
     }
-    if any {
+    if pack_has_entries {
         nodes.push((PACKED, pack.finish()));
     }
     nodes

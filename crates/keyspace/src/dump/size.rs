@@ -111,6 +111,7 @@ fn of_text(text: &Text, encoding: &str) -> u64 {
     }
 }
 
+/// The allocated size of a listpack that holds `words`.
 fn packed<'a>(words: impl Iterator<Item = &'a Bytes>) -> u64 {
     let mut pack = listpack::ListpackWriter::new();
     words.for_each(|word| pack.string(word));
@@ -119,10 +120,10 @@ fn packed<'a>(words: impl Iterator<Item = &'a Bytes>) -> u64 {
 
 /// Extrapolates the total size of `count` elements from the first `samples`.
 fn sampled(sizes: impl Iterator<Item = u64>, count: usize, samples: usize) -> u64 {
-    let some: Vec<u64> = sizes.take(samples).collect();
-    match some.len() as u64 {
+    let sample_sizes: Vec<u64> = sizes.take(samples).collect();
+    match sample_sizes.len() as u64 {
         0 => 0,
-        looked_at => some.iter().sum::<u64>() * count as u64 / looked_at,
+        sample_count => sample_sizes.iter().sum::<u64>() * count as u64 / sample_count,
     }
 }
 
@@ -182,12 +183,12 @@ fn of_stream(stream: &Stream, samples: usize) -> u64 {
             size_class(node.size() as u64)
         }
     });
-    let all: Vec<u64> = sizes.collect();
-    let packs = match all.len() {
-        count if count <= samples => all.iter().sum(),
+    let node_sizes: Vec<u64> = sizes.collect();
+    let listpack_bytes = match node_sizes.len() {
+        count if count <= samples => node_sizes.iter().sum(),
         count => {
-            let average = all.iter().take(samples).sum::<u64>() / samples.max(1) as u64;
-            average * (count as u64 - 1) + all.last().copied().unwrap_or_default()
+            let average = node_sizes.iter().take(samples).sum::<u64>() / samples.max(1) as u64;
+            average * (count as u64 - 1) + node_sizes.last().copied().unwrap_or_default()
         }
     };
     let groups = stream.groups().values().map(|group| {
@@ -195,16 +196,16 @@ fn of_stream(stream: &Stream, samples: usize) -> u64 {
         const CONSUMER: u64 = 24;
         const PENDING: u64 = 24;
         let pending = group.pending();
-        let tree = |of: &dyn Fn(&PendingEntry) -> bool| {
-            let ids = || pending.iter().filter(|(_, one)| of(one)).map(|(id, _)| *id);
+        let tree_size = |predicate: &dyn Fn(&PendingEntry) -> bool| {
+            let ids = || pending.iter().filter(|(_, entry)| predicate(entry)).map(|(id, _)| *id);
             radix_tree(ids().count(), tree_nodes(ids()))
         };
         let consumers = group.consumers().keys().map(|name| {
-            CONSUMER + name.len() as u64 + tree(&|one: &PendingEntry| one.consumer == *name)
+            CONSUMER + name.len() as u64 + tree_size(&|entry: &PendingEntry| entry.consumer == *name)
         });
-        GROUP + tree(&|_| true) + PENDING * pending.len() as u64 + consumers.sum::<u64>()
+        GROUP + tree_size(&|_| true) + PENDING * pending.len() as u64 + consumers.sum::<u64>()
     });
-    OBJECT + STREAM + radix_tree(nodes.len(), stream.tree_nodes()) + packs + groups.sum::<u64>()
+    OBJECT + STREAM + radix_tree(nodes.len(), stream.tree_nodes()) + listpack_bytes + groups.sum::<u64>()
 }
 
 /// Redis's rough estimate for a radix tree, which omits the tree's own struct. In Redis: `streamRadixTreeMemoryUsage`.

@@ -27,12 +27,12 @@ pub(super) fn write(out: &mut Vec<u8>, stream: &Stream) {
         put(out, &first.to_bytes());
         put(out, &packed(*first, node));
     }
-    let marks = &stream.metadata;
-    put_len(out, marks.len);
-    for id in [marks.last, marks.first, marks.max_deleted] {
+    let metadata = &stream.metadata;
+    put_len(out, metadata.len);
+    for id in [metadata.last, metadata.first, metadata.max_deleted] {
         put_id(out, id);
     }
-    put_len(out, marks.added as u64);
+    put_len(out, metadata.added as u64);
     put_len(out, stream.groups().len() as u64);
     stream.groups().iter().for_each(|(name, group)| put_group(out, name, group));
 }
@@ -61,6 +61,7 @@ fn put_group(out: &mut Vec<u8>, name: &[u8], group: &ConsumerGroup) {
     }
 }
 
+/// Encodes a node as a listpack. `first` is the ID that its entries' IDs are relative to.
 fn packed(first: StreamId, node: &StreamNode) -> Vec<u8> {
     let mut pack = listpack::ListpackWriter::new();
     pack.integer(node.live() as i64);
@@ -100,16 +101,16 @@ pub(super) fn read(from: &mut Reader<'_>, is_old: bool) -> Option<Stream> {
         }
     }
     let (len, last) = (from.number()?, read_id(from)?);
-    let mut marks = StreamMetadata { len, last, added: len as i64, ..StreamMetadata::default() };
+    let mut stream_metadata = StreamMetadata { len, last, added: len as i64, ..StreamMetadata::default() };
     if !is_old {
-        (marks.first, marks.max_deleted) = (read_id(from)?, read_id(from)?);
-        marks.added = from.number()? as i64;
+        (stream_metadata.first, stream_metadata.max_deleted) = (read_id(from)?, read_id(from)?);
+        stream_metadata.added = from.number()? as i64;
     }
     // Redis trusts the stored length. Here it is checked, because later updates of a wrong one could overflow.
     if len != nodes.values().map(|node| node.live() as u64).sum::<u64>() {
         return None;
     }
-    let mut stream = Stream::of(nodes, marks, BTreeMap::new());
+    let mut stream = Stream::of(nodes, stream_metadata, BTreeMap::new());
     if is_old {
         stream.update_first_id();
     }
@@ -131,18 +132,19 @@ fn read_raw_id(from: &mut Reader<'_>) -> Option<StreamId> {
     from.array().map(StreamId::from_bytes)
 }
 
-fn read_group(from: &mut Reader<'_>, old: Option<&StreamMetadata>) -> Option<ConsumerGroup> {
+/// Reads a group. For the format before 7.0, the stream's metadata is given, to compute `entries_read`.
+fn read_group(from: &mut Reader<'_>, old_metadata: Option<&StreamMetadata>) -> Option<ConsumerGroup> {
     let last = read_id(from)?;
-    let read = match old {
-        Some(marks) => marks.added_until(last),
-        None => Some(from.number()? as i64).filter(|&read| read != UNKNOWN),
+    let entries_read = match old_metadata {
+        Some(metadata) => metadata.added_until(last),
+        None => Some(from.number()? as i64).filter(|&entries_read| entries_read != UNKNOWN),
     };
-    let mut group = ConsumerGroup::new(last, read);
-    let mut given = BTreeMap::new();
+    let mut group = ConsumerGroup::new(last, entries_read);
+    let mut unassigned = BTreeMap::new();
     for _ in 0..from.len()? {
         let id = read_raw_id(from)?;
         let (at, deliveries) = (i64::from_le_bytes(from.array()?), from.number()? as i64);
-        if given.insert(id, (at, deliveries)).is_some() {
+        if unassigned.insert(id, (at, deliveries)).is_some() {
             return None;
         }
     }
@@ -153,7 +155,7 @@ fn read_group(from: &mut Reader<'_>, old: Option<&StreamMetadata>) -> Option<Con
         }
         for _ in 0..from.len()? {
             let id = read_raw_id(from)?;
-            let (delivered_ms, deliveries) = given.remove(&id)?;
+            let (delivered_ms, deliveries) = unassigned.remove(&id)?;
             group.add_pending(
                 id,
                 PendingEntry { consumer: consumer.clone(), delivered_ms, deliveries },

@@ -89,28 +89,28 @@ impl Runs {
         if MAX_RUN_VALUE < value {
             return None;
         }
-        let mut first = 0;
-        let place = self.0.iter().position(|run| {
-            first += run.len;
-            at < first
+        let mut run_end = 0;
+        let run_ix = self.0.iter().position(|run| {
+            run_end += run.len;
+            at < run_end
         })?;
-        let old = self.0[place];
+        let old = self.0[run_ix];
         if value <= old.value {
             return Some(false);
         }
-        let before = RegisterRun { len: at + old.len - first, ..old };
-        let after = RegisterRun { len: first - at - 1, ..old };
+        let before = RegisterRun { len: at + old.len - run_end, ..old };
+        let after = RegisterRun { len: run_end - at - 1, ..old };
         let new: Vec<RegisterRun> = [before, RegisterRun { value, len: 1 }, after]
             .into_iter()
             .filter(|run| run.len != 0)
             .collect();
-        let grown = new.iter().map(|run| run.bytes()).sum::<usize>();
-        let size = self.0.iter().map(|run| run.bytes()).sum::<usize>() + grown - old.bytes();
-        if old.bytes() < grown && most_bytes < size {
+        let new_bytes = new.iter().map(|run| run.bytes()).sum::<usize>();
+        let size = self.0.iter().map(|run| run.bytes()).sum::<usize>() + new_bytes - old.bytes();
+        if old.bytes() < new_bytes && most_bytes < size {
             return None;
         }
-        self.0.splice(place..=place, new);
-        self.join_from(place.saturating_sub(1));
+        self.0.splice(run_ix..=run_ix, new);
+        self.join_from(run_ix.saturating_sub(1));
         Some(true)
     }
 
@@ -119,8 +119,8 @@ impl Runs {
         for _ in 0..MERGE_SCAN_RUNS {
             let Some([one, other]) = self.0.get(at..at + 2) else { return };
             let len = one.len + other.len;
-            let equal = one.value != 0 && one.value == other.value;
-            if equal && len <= MAX_VALUE_RUN_LEN {
+            let is_same_value = one.value != 0 && one.value == other.value;
+            if is_same_value && len <= MAX_VALUE_RUN_LEN {
                 self.0[at + 1].len = len;
                 self.0.remove(at);
             } else {

@@ -64,12 +64,12 @@ impl ConsumerGroup {
     }
     /// Adds a consumer; whether it is new.
     pub fn add_consumer(&mut self, name: &Bytes, now_ms: i64) -> bool {
-        let fresh = !self.consumers.contains_key(name);
-        if fresh {
+        let is_new = !self.consumers.contains_key(name);
+        if is_new {
             let consumer = Consumer { seen_ms: now_ms, ..Consumer::default() };
             self.consumers.insert(name.clone(), consumer);
         }
-        fresh
+        is_new
     }
     /// Removes a consumer with its pending entries, and returns their number. `None` if there is no such consumer.
     pub fn remove_consumer(&mut self, name: &[u8]) -> Option<usize> {

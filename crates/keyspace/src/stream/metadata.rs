@@ -24,8 +24,8 @@ pub struct StreamMetadata {
 impl StreamMetadata {
     /// Whether an entry at or after `id` may have been deleted.
     pub fn has_deleted_from(&self, id: StreamId) -> bool {
-        let any = self.len != 0 && self.max_deleted != StreamId::MIN;
-        any && self.first <= self.max_deleted && id <= self.max_deleted
+        let has_deletions = self.len != 0 && self.max_deleted != StreamId::MIN;
+        has_deletions && self.first <= self.max_deleted && id <= self.max_deleted
     }
     /// How many entries were added up to `id`, if that is certain.
     pub fn added_until(&self, id: StreamId) -> Option<i64> {
@@ -35,10 +35,10 @@ impl StreamMetadata {
         if self.len == 0 && id <= self.last || id == self.last {
             return Some(self.added);
         }
-        let whole = self.max_deleted == StreamId::MIN || self.max_deleted < self.first;
+        let has_no_gaps = self.max_deleted == StreamId::MIN || self.max_deleted < self.first;
         let before_first = self.added.wrapping_sub(self.len as i64);
         match id.cmp(&self.first) {
-            _ if self.last < id || !whole => None,
+            _ if self.last < id || !has_no_gaps => None,
             std::cmp::Ordering::Less => Some(before_first),
             std::cmp::Ordering::Equal => Some(before_first.wrapping_add(1)),
             std::cmp::Ordering::Greater => None,

@@ -1,6 +1,6 @@
 //! The stream type: entries ordered by ID and grouped into nodes, the stream's metadata, and its consumer groups.
 //!
-//! Clones share nodes and groups until one of them writes. Invariants: `marks.len` is the number of entries that are
+//! Clones share nodes and groups until one of them writes. Invariants: `metadata.len` counts the entries that are
 //! not deleted, and those are in ascending order. In Redis: t_stream.c 7.0, stream.h.
 
 mod group;
@@ -50,8 +50,8 @@ impl Stream {
 
     /// Adds an entry whose id is greater than all before.
     pub fn add(&mut self, id: StreamId, words: Vec<Bytes>) {
-        let room = self.nodes.last_key_value().filter(|(_, node)| !node.is_full_for(&words));
-        let first = room.map_or(id, |(&first, _)| first);
+        let open_node = self.nodes.last_key_value().filter(|(_, node)| !node.is_full_for(&words));
+        let first = open_node.map_or(id, |(&first, _)| first);
         let names = || words.iter().step_by(2).cloned().collect();
         let node = self.nodes.entry(first).or_insert_with(|| Arc::new(StreamNode::new(names())));
         let node = Arc::make_mut(node);
@@ -75,7 +75,7 @@ impl Stream {
         self.metadata.len -= 1;
         true
     }
-    /// Recomputes `marks.first` after entries were removed.
+    /// Recomputes `metadata.first` after entries were removed.
     pub fn update_first_id(&mut self) {
         let first = self.range(StreamId::MIN, StreamId::MAX).next();
         self.metadata.first = first.map_or(StreamId::MIN, |entry| entry.id);
@@ -158,11 +158,11 @@ impl Stream {
     }
     /// Adds a group. Returns false, and does nothing, if the name is taken.
     pub fn add_group(&mut self, name: &Bytes, group: ConsumerGroup) -> bool {
-        let fresh = !self.groups.contains_key(name);
-        if fresh {
+        let is_new = !self.groups.contains_key(name);
+        if is_new {
             self.groups.insert(name.clone(), Arc::new(group));
         }
-        fresh
+        is_new
     }
     /// Calls `read` with the stream and a mutable consumer group. `None` if there is no such group.
     pub fn with_group<T>(

@@ -61,8 +61,8 @@ impl StreamNode {
     }
     /// Whether an entry with these fields and values must go to a new node.
     pub fn is_full_for(&self, words: &[Bytes]) -> bool {
-        let more: usize = words.iter().map(Bytes::len).sum();
-        NODE_BYTES <= self.size() + more || NODE_ENTRIES <= self.entries.len()
+        let added_bytes: usize = words.iter().map(Bytes::len).sum();
+        NODE_BYTES <= self.size() + added_bytes || NODE_ENTRIES <= self.entries.len()
     }
     /// Whether an entry with these fields and values has the node's field names.
     pub fn has_fields_of(&self, words: &[Bytes]) -> bool {
@@ -82,6 +82,7 @@ impl StreamNode {
     }
 }
 
+/// The bytes that an entry takes in the listpack of the node that is stored under `first`.
 fn entry_size(first: StreamId, entry: &StreamEntry) -> usize {
     const FLAGS: usize = 2;
     let (ms, seq) = entry.id.delta_from(first);

@@ -15,12 +15,12 @@ pub(crate) fn tree_nodes(keys: impl Iterator<Item = StreamId>) -> usize {
 /// The size of the subtree for keys that share their first `depth` bytes.
 fn subtree_size(keys: &[[u8; 16]], depth: usize) -> usize {
     let (first, last) = (&keys[0], &keys[keys.len() - 1]);
-    let alike = first.iter().zip(last).skip(depth).take_while(|(a, b)| a == b).count();
-    let parts = depth + alike;
-    let chain = usize::from(0 < alike);
-    if parts == first.len() {
-        return chain + 1;
+    let shared_len = first.iter().zip(last).skip(depth).take_while(|(a, b)| a == b).count();
+    let branch_at = depth + shared_len;
+    let prefix_nodes = usize::from(0 < shared_len);
+    if branch_at == first.len() {
+        return prefix_nodes + 1;
     }
-    let branches = keys.chunk_by(|a, b| a[parts] == b[parts]);
-    chain + 1 + branches.map(|keys| subtree_size(keys, parts + 1)).sum::<usize>()
+    let branches = keys.chunk_by(|a, b| a[branch_at] == b[branch_at]);
+    prefix_nodes + 1 + branches.map(|keys| subtree_size(keys, branch_at + 1)).sum::<usize>()
 }

@@ -29,11 +29,11 @@ pub struct Trim {
 impl Stream {
     /// Trims the stream and returns the number of entries removed.
     pub fn trim(&mut self, trim: &Trim) -> u64 {
-        let mut gone = 0;
+        let mut removed = 0;
         while let Some((&first, node)) = self.nodes.first_key_value() {
             let live = node.live() as u64;
             if trim.strategy.is_done(self.metadata.len)
-                || trim.limit != 0 && trim.limit < gone + live
+                || trim.limit != 0 && trim.limit < removed + live
             {
                 break;
             }
@@ -41,24 +41,25 @@ impl Stream {
             if trim.strategy.allows_all(self.metadata.len, live, last) {
                 self.nodes.remove(&first);
                 self.metadata.len -= live;
-                gone += live;
+                removed += live;
                 continue;
             }
             if !trim.is_approximate {
-                gone += self.trim_first_node(trim.strategy);
+                removed += self.trim_first_node(trim.strategy);
             }
             break;
         }
-        if 0 < gone || self.metadata.len == 0 {
+        if 0 < removed || self.metadata.len == 0 {
             self.update_first_id();
         }
-        gone
+        removed
     }
 
+    /// Marks the excess entries of the first node as deleted, and returns their number.
     fn trim_first_node(&mut self, keep: TrimStrategy) -> u64 {
         let Some(mut node) = self.nodes.first_entry() else { return 0 };
         let node = Arc::make_mut(node.get_mut());
-        let mut gone = 0;
+        let mut removed = 0;
         for at in 0..node.entries.len() {
             let entry = &node.entries[at];
             let done = match keep {
@@ -71,10 +72,10 @@ impl Stream {
             if !entry.deleted {
                 node.delete(at);
                 self.metadata.len -= 1;
-                gone += 1;
+                removed += 1;
             }
         }
-        gone
+        removed
     }
 }
 

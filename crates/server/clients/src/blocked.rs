@@ -13,7 +13,7 @@ use slotlab_keyspace::wait::{BlockedOperation, KeyWait};
 #[derive(Clone, PartialEq, Debug)]
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Blocked {
-    /// Data in one of `keys`, as for `BLPOP`. The client with the lowest `place` is served first.
+    /// Data in one of `keys`, as for `BLPOP`. The client with the lowest `seq` is served first.
     Keys { operation: BlockedOperation, keys: Vec<Bytes>, until: Option<Time>, seq: u64 },
     /// Acknowledgements of `offset` from `wanted` replicas (`WAIT`).
     Replicas { wanted: i64, offset: u64, until: Option<Time> },
@@ -65,7 +65,7 @@ impl Clients {
         self.block(conn, Blocked::Keys { operation: wants, keys, until, seq: place });
     }
 
-    /// The clients blocked on `key`, each with its `place` in [`Blocked::Keys`], longest wait
+    /// The clients blocked on `key`, each with its `seq` in [`Blocked::Keys`], longest wait
     /// first.
     pub fn waiting_for(&self, key: &Bytes) -> Vec<(u64, ConnId)> {
         let mut waiting = Vec::new();
@@ -82,9 +82,9 @@ impl Clients {
 
     /// The connections of the blocked clients whose state matches a predicate.
     #[inline]
-    pub fn blocked(&self, like_that: impl Fn(&Blocked) -> bool) -> Vec<ConnId> {
-        let those =
-            self.iter().filter(|(_, client)| client.blocked.as_ref().is_some_and(&like_that));
-        those.map(|(conn, _)| conn).collect()
+    pub fn blocked(&self, predicate: impl Fn(&Blocked) -> bool) -> Vec<ConnId> {
+        let matching =
+            self.iter().filter(|(_, client)| client.blocked.as_ref().is_some_and(&predicate));
+        matching.map(|(conn, _)| conn).collect()
     }
 }

@@ -112,19 +112,19 @@ impl Clients {
             (client.never_evicted, 'e'),
             (client.details.no_touch, 'T'),
         ];
-        let those = |(is_so, letter): (bool, char)| is_so.then_some(letter);
-        let first = first.into_iter().filter_map(those);
-        let all: String = first.chain(tracking).chain(last.into_iter().filter_map(those)).collect();
-        if all.is_empty() { "N".to_owned() } else { all }
+        let letter_if_set = |(is_set, letter): (bool, char)| is_set.then_some(letter);
+        let first = first.into_iter().filter_map(letter_if_set);
+        let letters: String = first.chain(tracking).chain(last.into_iter().filter_map(letter_if_set)).collect();
+        if letters.is_empty() { "N".to_owned() } else { letters }
     }
 }
 
 /// The memory fields, which cover the running request if it is this client's, and its pending replies.
 fn memory(line_cx: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
-    let own = line_cx.request.filter(|(by, _)| *by == conn && client.executing_count.is_none());
-    let (qbuf, words, pointers) = own.map_or((0, 0, 0), |(_, argv)| {
-        let words = argv.iter().map(|word| word.len() as u64).sum::<u64>();
-        (argv.encoded_len(), words, 8 * argv.len() as u64)
+    let own_request = line_cx.request.filter(|(requester, _)| *requester == conn && client.executing_count.is_none());
+    let (qbuf, argv_bytes, pointer_bytes) = own_request.map_or((0, 0, 0), |(_, argv)| {
+        let argv_bytes = argv.iter().map(|word| word.len() as u64).sum::<u64>();
+        (argv.encoded_len(), argv_bytes, 8 * argv.len() as u64)
     });
     let now = line_cx.now;
     let free = query_buffer_capacity(now, client).saturating_sub(qbuf);
@@ -132,10 +132,10 @@ fn memory(line_cx: ClientLineContext<'_>, conn: ConnId, client: &Client) -> Stri
     let (blocks, unsent) = line_cx.replicas.unsent(conn);
     let (list, omem) = (buffer.list_len() as u64 + blocks, buffer.memory() + unsent);
     let (rbs, rbp, obl) = (buffer.usable, buffer.peak, buffer.filled);
-    let asks = size_class(qbuf + free + SDS_BYTES);
-    let total = CLIENT_BYTES + asks + words + pointers + rbs + omem;
+    let query_memory = size_class(qbuf + free + SDS_BYTES);
+    let total = CLIENT_BYTES + query_memory + argv_bytes + pointer_bytes + rbs + omem;
     format!(
-        "qbuf={qbuf} qbuf-free={free} argv-mem={words} multi-mem=0 rbs={rbs} rbp={rbp} obl={obl} \
+        "qbuf={qbuf} qbuf-free={free} argv-mem={argv_bytes} multi-mem=0 rbs={rbs} rbp={rbp} obl={obl} \
          oll={list} omem={omem} tot-mem={total}"
     )
 }

@@ -132,10 +132,10 @@ impl ReplyBuffer {
     /// Shrinks or grows the fixed buffer to match its recent peak, on a cron tick. Returns how the new size compares
     /// with the old.
     pub(super) fn resize(&mut self, now: Time) -> std::cmp::Ordering {
-        let (less, more) = (self.usable / 2, self.usable * 2);
+        let (halved, doubled) = (self.usable / 2, self.usable * 2);
         let wanted = match self.peak {
-            peak if MIN_BUFFER_BYTES <= less && peak < less => Some(MIN_BUFFER_BYTES.max(peak + 1)),
-            peak if more < CHUNK * 2 && peak == self.usable => Some(CHUNK.min(more)),
+            peak if MIN_BUFFER_BYTES <= halved && peak < halved => Some(MIN_BUFFER_BYTES.max(peak + 1)),
+            peak if doubled < CHUNK * 2 && peak == self.usable => Some(CHUNK.min(doubled)),
             _ => None,
         };
         if PEAK_RESET_MS <= now.unix_ms().saturating_sub(self.peak_reset_ms) {
@@ -186,18 +186,18 @@ impl ClientOutput {
         &mut self,
         bytes: u64,
         limit: OutputLimit,
-        least_hard: u64,
+        min_hard_limit: u64,
         now: Time,
     ) -> bool {
         let OutputLimit { hard, soft, seconds } = limit;
-        let lasts = if soft != 0 && soft <= bytes {
+        let is_soft_too_long = if soft != 0 && soft <= bytes {
             let since = *self.soft_since.get_or_insert(now);
             seconds < now.unix_s().saturating_sub(since.unix_s())
         } else {
             self.soft_since = None;
             false
         };
-        lasts || hard != 0 && hard.max(least_hard) <= bytes
+        is_soft_too_long || hard != 0 && hard.max(min_hard_limit) <= bytes
     }
 
     /// Empties the buffer, since its contents are being written to the kernel.
@@ -209,20 +209,20 @@ impl ClientOutput {
         let ReplyBuffer { usable, peak, peak_reset_ms, .. } = self.buffer;
         let blocks = VecDeque::new();
         let empty = ReplyBuffer { usable, peak, peak_reset_ms, filled: 0, written: 0, blocks };
-        let given = std::mem::replace(&mut self.buffer, empty);
+        let written_buffer = std::mem::replace(&mut self.buffer, empty);
         match &mut self.last_written {
-            Some(before) => **before = given,
-            None => self.last_written = Some(Box::new(given)),
+            Some(before) => **before = written_buffer,
+            None => self.last_written = Some(Box::new(written_buffer)),
         }
     }
     /// Takes back the `unsent` data, of which the kernel did not accept `bytes`.
     pub(super) fn requeue_unsent(&mut self, unsent: Vec<ClientData>, bytes: u64) {
         // Replication data has no per-client buffer, so only replies restore it.
-        let answers = unsent.iter().any(|data| matches!(data, ClientData::Reply { .. }));
-        if answers && let Some(given) = self.last_written.take() {
-            self.buffer = *given;
-            let taken = self.buffer.len().saturating_sub(bytes);
-            self.buffer.take(taken);
+        let has_replies = unsent.iter().any(|data| matches!(data, ClientData::Reply { .. }));
+        if has_replies && let Some(written_buffer) = self.last_written.take() {
+            self.buffer = *written_buffer;
+            let accepted_bytes = self.buffer.len().saturating_sub(bytes);
+            self.buffer.take(accepted_bytes);
         }
         self.unsent.extend(unsent);
     }

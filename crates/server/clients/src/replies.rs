@@ -98,14 +98,14 @@ impl Clients {
 
     #[inline]
     fn is_over_limit(&mut self, conn: ConnId, cx: &ClientContext<'_>) -> bool {
-        let of_type = self.type_of(conn, cx.others);
+        let client_type = self.type_of(conn, cx.others);
 
-        let class = match of_type {
+        let class = match client_type {
             ClientType::Normal | ClientType::Master => ClientClass::Normal,
             ClientType::Replica => ClientClass::Replica,
             ClientType::Pubsub => ClientClass::Pubsub,
         };
-        let (bytes, least_hard) = match class {
+        let (bytes, min_hard_limit) = match class {
             ClientClass::Replica => (cx.others.unsent(conn).1, cx.config.repl_backlog_size),
             ClientClass::Normal | ClientClass::Pubsub => {
                 (self.get(conn).map_or(0, |client| client.output.buffer.memory()), 0)
@@ -113,15 +113,15 @@ impl Clients {
         };
         let limit = cx.config.client_output_limits.of(class);
         let Some(client) = self.get_mut(conn) else { return false };
-        let nothing = class != ClientClass::Replica && bytes == 0;
-        !(nothing || client.output.close_asap)
-            && client.output.exceeds_limit(bytes, limit, least_hard, cx.now)
+        let has_no_output = class != ClientClass::Replica && bytes == 0;
+        !(has_no_output || client.output.close_asap)
+            && client.output.exceeds_limit(bytes, limit, min_hard_limit, cx.now)
     }
 
-    fn note_over_limit(&mut self, conn: ConnId, what: &str, cx: &mut ClientContext<'_>) {
+    fn note_over_limit(&mut self, conn: ConnId, action: &str, cx: &mut ClientContext<'_>) {
         let Some(client) = self.get(conn) else { return };
-        let of_type = self.type_of(conn, cx.others);
-        let (class, bytes) = match of_type {
+        let client_type = self.type_of(conn, cx.others);
+        let (class, bytes) = match client_type {
             ClientType::Normal | ClientType::Master => {
                 (ClientClass::Normal, client.output.buffer.memory())
             }
@@ -131,7 +131,7 @@ impl Clients {
         let address = client.peer.to_string();
         let line_cx = ClientLineContext { now: cx.now, request: None, replicas: cx.others };
         let line = self.describe(line_cx, conn, client);
-        let text = format!("Client {line} {what} for overcoming of output buffer limits.");
+        let text = format!("Client {line} {action} for overcoming of output buffer limits.");
         cx.out.log.write(Warning, text);
         self.stats.over_output_limit += 1;
         cx.out.record_event(ServerEvent::ClientOverLimit { class, address, bytes });
@@ -141,18 +141,18 @@ impl Clients {
     fn is_idle_too_long(&self, conn: ConnId, cx: &ClientContext<'_>) -> bool {
         let limit = cx.config.idle_timeout;
         let Some(client) = self.get(conn).filter(|_| limit != 0) else { return false };
-        let exempt = client.blocked.is_some()
+        let is_exempt = client.blocked.is_some()
             || self.is_monitor(conn)
             || cx.others.has(conn)
             || self.is_subscriber(conn);
-        !exempt && limit < cx.now.unix_s().saturating_sub(client.last_interaction.unix_s())
+        !is_exempt && limit < cx.now.unix_s().saturating_sub(client.last_interaction.unix_s())
     }
 
     /// How many clients one cron tick checks, so that each is checked about once a second.
     pub fn due_for_cron(&self, config: &Config) -> usize {
         const AT_LEAST: usize = 5;
-        let all = self.cron_order.len();
-        (all / config.hz.max(1) as usize).max(AT_LEAST).min(all)
+        let client_count = self.cron_order.len();
+        (client_count / config.hz.max(1) as usize).max(AT_LEAST).min(client_count)
     }
 
     /// Runs the cron checks on the next client: idle timeout, buffer resizing and output limit. Returns it if it must

@@ -125,13 +125,13 @@ impl Stats {
         self.expired_keys += lookups.expired;
     }
     /// Counts a command that ran.
-    pub fn count_call(&mut self, command: &'static str, ending: CommandStatus) {
+    pub fn count_call(&mut self, command: &'static str, status: CommandStatus) {
         self.commands_processed += 1;
 
         let stats = self.commands.entry(command).or_default();
         stats.calls += 1;
-        stats.timed |= ending != CommandStatus::Blocked;
-        stats.failed += u64::from(ending == CommandStatus::Failed);
+        stats.timed |= status != CommandStatus::Blocked;
+        stats.failed += u64::from(status == CommandStatus::Failed);
     }
     /// Records the completion of a command that had blocked.
     pub fn count_served(&mut self, command: &'static str, reply: &Reply) {

@@ -59,8 +59,8 @@ impl Subscriptions {
         }
     }
     fn names_of(&self, kind: ChannelKind, conn: ConnId) -> Vec<Bytes> {
-        let heard = self.of(kind).iter().filter(|(_, listeners)| listeners.contains(&conn));
-        heard.map(|(name, _)| name.clone()).collect()
+        let subscribed = self.of(kind).iter().filter(|(_, listeners)| listeners.contains(&conn));
+        subscribed.map(|(name, _)| name.clone()).collect()
     }
     /// The number of channels, patterns and shard channels that a client is subscribed to.
     pub fn counts(&self, conn: ConnId) -> [usize; 3] {
@@ -96,11 +96,11 @@ impl Subscriptions {
         }
     }
     fn remove(&mut self, kind: ChannelKind, name: &Bytes, conn: ConnId) {
-        let all = self.of_mut(kind);
-        if let Some(listeners) = all.get_mut(name) {
+        let by_name = self.of_mut(kind);
+        if let Some(listeners) = by_name.get_mut(name) {
             listeners.retain(|&other| other != conn);
             if listeners.is_empty() {
-                all.remove(name);
+                by_name.remove(name);
             }
         }
     }
@@ -187,7 +187,7 @@ impl Clients {
             let parts = vec![Reply::bulk("pmessage"), bulk(pattern), bulk(channel), bulk(message)];
             sends.extend(listeners.iter().map(|&conn| (conn, Reply::Push(parts.clone()))));
         }
-        let heard = sends.len();
+        let receiver_count = sends.len();
         for (conn, push) in sends {
             if self.tracked_keys.current == Some(conn)
                 && cx.config.profile().rules().defers_own_messages
@@ -197,7 +197,7 @@ impl Clients {
                 self.reply(conn, push, cx);
             }
         }
-        heard
+        receiver_count
     }
 
     /// Publishes the pending keyspace notifications to this node's subscribers. They are not sent over the bus. In

@@ -54,7 +54,7 @@ impl Tracking {
     /// The tracking flags of `CLIENT LIST`: `t`, and `R` and `B` where they apply.
     pub fn letters(&self) -> impl Iterator<Item = char> {
         let all = [(true, 't'), (self.broken, 'R'), (self.mode == TrackingMode::Broadcast, 'B')];
-        all.into_iter().filter(|(is_so, _)| *is_so).map(|(_, letter)| letter)
+        all.into_iter().filter(|(is_set, _)| *is_set).map(|(_, letter)| letter)
     }
     /// `redir` of CLIENT LIST.
     pub fn redirect(&self) -> u64 {
@@ -124,8 +124,8 @@ impl TrackedKeys {
 
     /// The prefixes of a client, in order.
     pub fn prefixes_of(&self, conn: ConnId) -> Vec<Bytes> {
-        let own = self.prefixes.iter().filter(|(_, prefix)| prefix.clients.contains(&conn));
-        own.map(|(name, _)| name.clone()).collect()
+        let subscribed = self.prefixes.iter().filter(|(_, prefix)| prefix.clients.contains(&conn));
+        subscribed.map(|(name, _)| name.clone()).collect()
     }
 
     /// Whether invalidation messages may be pending at the end of an event loop iteration.
@@ -170,22 +170,22 @@ impl Clients {
         for id in self.tracked_keys.readers.remove(key).unwrap_or_default() {
             let Some(conn) = self.with_id(u64::from_le_bytes(id)) else { continue };
             let tracking = self.by_conn.get(&conn).and_then(|client| client.tracking.as_ref());
-            let Some(tracking) = tracking.filter(|own| own.mode != TrackingMode::Broadcast) else {
+            let Some(tracking) = tracking.filter(|it| it.mode != TrackingMode::Broadcast) else {
                 continue;
             };
-            let changed = Invalidation::Key(key.clone());
+            let invalidation = Invalidation::Key(key.clone());
             match current == Some(conn) {
                 true if tracking.no_loop => {}
-                true => self.tracked_keys.pending.push(changed),
-                false => self.tracked_keys.for_others.push((conn, changed)),
+                true => self.tracked_keys.pending.push(invalidation),
+                false => self.tracked_keys.for_others.push((conn, invalidation)),
             }
         }
     }
 
     /// Queues an invalidation of all keys for every tracking client. In Redis: `trackingInvalidateKeysOnFlush`.
     pub fn invalidate_all(&mut self) {
-        let tracks = self.by_conn.iter().filter(|(_, client)| client.tracking.is_some());
-        let mut all: Vec<(u64, ConnId)> = tracks.map(|(conn, client)| (client.id, *conn)).collect();
+        let tracking_clients = self.by_conn.iter().filter(|(_, client)| client.tracking.is_some());
+        let mut all: Vec<(u64, ConnId)> = tracking_clients.map(|(conn, client)| (client.id, *conn)).collect();
         all.arrange(Ord::cmp);
         for (_, conn) in all {
             if self.tracked_keys.current == Some(conn) {
@@ -208,12 +208,12 @@ impl Clients {
         });
     }
 
-    /// Invalidates random keys while the table has more than `most`, with bounded effort per call. In Redis:
+    /// Invalidates random keys while the table has over `max_keys`, with bounded effort per call. In Redis:
     /// `trackingLimitUsedSlots`.
     #[inline]
-    pub fn limit_tracked_keys(&mut self, most: u64, rng: &mut Rng) {
+    pub fn limit_tracked_keys(&mut self, max_keys: u64, rng: &mut Rng) {
         const EFFORT: u64 = 100;
-        if most == 0 || self.tracked_keys.readers.len() as u64 <= most {
+        if max_keys == 0 || self.tracked_keys.readers.len() as u64 <= max_keys {
             self.tracked_keys.over_limit_streak = 0;
             return;
         }
@@ -221,7 +221,7 @@ impl Clients {
             let at = rng.below(self.tracked_keys.readers.len() as u64) as usize;
             let Some(key) = self.tracked_keys.readers.keys().nth(at).cloned() else { return };
             self.invalidate_readers(&key);
-            if self.tracked_keys.readers.len() as u64 <= most {
+            if self.tracked_keys.readers.len() as u64 <= max_keys {
                 self.tracked_keys.over_limit_streak = 0;
                 return;
             }
@@ -252,20 +252,20 @@ impl Clients {
         changed: &Invalidation,
         cx: &mut ClientContext<'_>,
     ) {
-        let what = match changed {
+        let keys_reply = match changed {
             Invalidation::Key(key) => Reply::Array(vec![Reply::Bulk(key.clone())]),
             Invalidation::Everything => Reply::Nil,
         };
-        self.send_change(conn, what, cx);
+        self.send_change(conn, keys_reply, cx);
     }
 
     /// In Redis: `sendTrackingMessage`.
-    fn send_change(&mut self, conn: ConnId, what: Reply, cx: &mut ClientContext<'_>) {
+    fn send_change(&mut self, conn: ConnId, keys_reply: Reply, cx: &mut ClientContext<'_>) {
         let Some(client) = self.get_mut(conn) else { return };
         let redirect = client.tracking.as_ref().map_or(0, |tracking| tracking.redirect);
         if redirect == 0 {
             if client.protocol == Protocol::Resp3 {
-                self.reply(conn, Reply::Push(vec![Reply::bulk("invalidate"), what]), cx);
+                self.reply(conn, Reply::Push(vec![Reply::bulk("invalidate"), keys_reply]), cx);
             }
             return;
         }
@@ -275,10 +275,10 @@ impl Clients {
         let subscribed = self.is_subscriber(target);
         match self.get(target).map(|client| client.protocol) {
             Some(Protocol::Resp3) => {
-                self.reply(target, Reply::Push(vec![Reply::bulk("invalidate"), what]), cx);
+                self.reply(target, Reply::Push(vec![Reply::bulk("invalidate"), keys_reply]), cx);
             }
             Some(Protocol::Resp2) if subscribed => {
-                let parts = vec![Reply::bulk("message"), Reply::bulk(CHANNEL), what];
+                let parts = vec![Reply::bulk("message"), Reply::bulk(CHANNEL), keys_reply];
                 self.reply(target, Reply::Push(parts), cx);
             }
             Some(Protocol::Resp2) | None => {}
@@ -307,15 +307,15 @@ impl Clients {
             for &conn in &prefix.clients {
                 let tracking = self.by_conn.get(&conn).and_then(|c| c.tracking.as_ref());
                 let no_loop = tracking.is_some_and(|tracking| tracking.no_loop);
-                let told = keys.iter().filter(|(_, by)| !(no_loop && **by == Some(conn)));
-                let told: Vec<Reply> = told.map(|(key, _)| Reply::Bulk(key.clone())).collect();
-                if !told.is_empty() {
-                    sends.push((conn, Reply::Array(told)));
+                let changed_keys = keys.iter().filter(|(_, by)| !(no_loop && **by == Some(conn)));
+                let changed_keys: Vec<Reply> = changed_keys.map(|(key, _)| Reply::Bulk(key.clone())).collect();
+                if !changed_keys.is_empty() {
+                    sends.push((conn, Reply::Array(changed_keys)));
                 }
             }
         }
-        for (conn, what) in sends {
-            self.send_change(conn, what, cx);
+        for (conn, keys_reply) in sends {
+            self.send_change(conn, keys_reply, cx);
         }
     }
 }

@@ -110,33 +110,33 @@ impl Clients {
     pub fn send_exec_reply(&mut self, conn: ConnId, cx: &mut ClientContext<'_>) {
         let Some(execution) = self.execution.take() else { return };
         let Execution { length, replies, .. } = execution;
-        let now = self.get(conn).map(|client| client.protocol);
-        let convert = |(then, reply)| match now {
-            Some(now) if now != then => Reply::WithProtocol(then, Box::new(reply)),
+        let current_protocol = self.get(conn).map(|client| client.protocol);
+        let convert = |(reply_protocol, reply)| match current_protocol {
+            Some(current_protocol) if current_protocol != reply_protocol => Reply::WithProtocol(reply_protocol, Box::new(reply)),
             _ => reply,
         };
         let mut replies: Vec<Reply> = replies.into_iter().map(convert).collect();
-        let after = match length {
+        let extra_replies = match length {
             None => replies,
             Some(length) if replies.len() < length => {
                 return self.store_incomplete_array(conn, length, replies);
             }
             Some(length) => {
-                let after = replies.split_off(length);
+                let extra_replies = replies.split_off(length);
                 self.send_reply(conn, Reply::Array(replies), cx);
-                after
+                extra_replies
             }
         };
-        after.into_iter().for_each(|reply| self.send_reply(conn, reply, cx));
+        extra_replies.into_iter().for_each(|reply| self.send_reply(conn, reply, cx));
     }
 
     /// Stores an incomplete `EXEC` array for later replies to fill, and counts its bytes so far.
     fn store_incomplete_array(&mut self, conn: ConnId, length: usize, parts: Vec<Reply>) {
         let Some(client) = self.get_mut(conn) else { return };
         // An array header is as long as an integer reply with the same value.
-        let begins = Reply::Int(length as i64);
-        let told = [&begins].into_iter().chain(&parts);
-        let bytes = told.map(|reply| reply.encoded_len(client.protocol)).sum();
+        let header = Reply::Int(length as i64);
+        let pieces = [&header].into_iter().chain(&parts);
+        let bytes = pieces.map(|reply| reply.encoded_len(client.protocol)).sum();
         client.incomplete_array = Some(IncompleteArray { length, parts });
         self.stats.count_reply_bytes(bytes);
     }

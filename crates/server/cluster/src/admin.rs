@@ -67,13 +67,13 @@ impl Cluster {
         if my_master == Some(to) {
             self.slots.importing.remove(&slot);
         }
-        let was = self.slots.reassign(&mut self.roster, slot, to);
+        let old_owner = self.slots.reassign(&mut self.roster, slot, to);
         let source = my_master.unwrap_or(PeerIx::MYSELF);
-        let emptied = was == Some(source)
+        let lost_last_slot = old_owner == Some(source)
             && to != source
             && to != PeerIx::MYSELF
             && self.peer(source).slots().is_empty();
-        if emptied && cx.config.allow_replica_migration {
+        if lost_last_slot && cx.config.allow_replica_migration {
             self.become_replica_of(to, ReplicaReason::LostItsSlots, cx);
         }
         if to == PeerIx::MYSELF && self.importing(slot).is_some() {
@@ -128,8 +128,8 @@ impl Cluster {
             self.current_epoch = Epoch(0);
             self.last_vote_epoch = Epoch(0);
             cx.out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
-            let drawn = NodeId::random(cx.rng);
-            let id = self.pins.as_mut().and_then(|it| it.reset_ids.pop_front()?).unwrap_or(drawn);
+            let random_id = NodeId::random(cx.rng);
+            let id = self.pins.as_mut().and_then(|it| it.reset_ids.pop_front()?).unwrap_or(random_id);
             self.roster.set_config_epoch(PeerIx::MYSELF, Epoch(0));
             self.roster.rename(PeerIx::MYSELF, id);
             self.start_shard(cx);

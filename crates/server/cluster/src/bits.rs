@@ -114,8 +114,8 @@ impl PeerBits {
     pub(super) const fn owns_slots(self) -> bool {
         self.0 & OWNS_SLOTS != 0
     }
-    pub(super) fn mark_ping_pending(&mut self, awaited: bool) {
-        self.mark(PING_PENDING, awaited);
+    pub(super) fn mark_ping_pending(&mut self, is_pending: bool) {
+        self.mark(PING_PENDING, is_pending);
     }
     pub(super) fn mark_linked(&mut self, linked: bool) {
         self.mark(LINKED, linked);

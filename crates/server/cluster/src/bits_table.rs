@@ -191,10 +191,10 @@ mod check {
                 }
                 for (at, &pong) in plain.iter().enumerate() {
                     assert_eq!(table.pong_received(PeerIx::from_index(at)), pong);
-                    let is_passed =
+                    let is_skipped =
                         table.rows[at].has_answered_since(table.compact_threshold(earlier));
                     assert!(
-                        !is_passed || earlier <= pong,
+                        !is_skipped || earlier <= pong,
                         "a tick passes over nobody who is silent"
                     );
                 }

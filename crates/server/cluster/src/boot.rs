@@ -94,16 +94,16 @@ impl Cluster {
     }
 
     /// The view of a master that knows no other node and owns no slots.
-    fn single_node(now: Time, id: NodeId, key: u64, rules: &'static Rules) -> Cluster {
-        let nothing = Arc::new(SlotSet::EMPTY);
+    fn single_node(now: Time, id: NodeId, hash_key: u64, rules: &'static Rules) -> Cluster {
+        let no_slots = Arc::new(SlotSet::EMPTY);
         let flags = Flags::MYSELF.with(Flags::MASTER);
         let me = PeerRecord::new(Arc::new(Card::named(id)), Stamp::from(now));
         Cluster {
             rules,
             extensions: Default::default(),
             meeting: Vec::new(),
-            roster: Roster::new(flags, me, nothing.clone(), key),
-            slots: SlotTable::new(nothing),
+            roster: Roster::new(flags, me, no_slots.clone(), hash_key),
+            slots: SlotTable::new(no_slots),
             connections: BusConnections::default(),
             check_schedule: PeerCheckSchedule::default(),
             current_epoch: Epoch(0),
@@ -131,7 +131,7 @@ impl Cluster {
 
     /// Updates this node's own entry from its configuration: announced address, ports, names and the `nofailover` flag.
     pub fn configure(&mut self, config: &Config) {
-        let announced = |announced: u16, own: u16| if announced == 0 { own } else { announced };
+        let announced = |announced: u16, bound_port: u16| if announced == 0 { bound_port } else { announced };
         let card = self.roster.card_mut(PeerIx::MYSELF);
         card.port = announced(config.announce_port, config.port);
         card.bus_port = announced(config.announce_bus_port, config.bus_port());
@@ -154,10 +154,10 @@ impl Cluster {
         }
     }
 
-    fn restore(now: Time, found: &FoundConf, key: u64, rules: &'static Rules) -> Cluster {
+    fn restore(now: Time, found: &FoundConf, hash_key: u64, rules: &'static Rules) -> Cluster {
         let FoundConf { conf, me } = found;
         let lines = &conf.topology.nodes;
-        let mut cluster = Cluster::single_node(now, *me, key, rules);
+        let mut cluster = Cluster::single_node(now, *me, hash_key, rules);
         let others = conf.unique_cards().filter(|card| card.node != *me);
         let record = |card: &Arc<Card>| PeerRecord::new(card.clone(), Stamp::from(now));
         cluster.roster.add_all(others.map(record));
@@ -191,9 +191,9 @@ impl Cluster {
     fn restore_peer(&mut self, now: Time, line: &NodeLine, card: &Arc<Card>, is_me: bool) {
         let ix = self.find_or_add_peer(now, line.id);
         let stamp = |time: u64| if time == 0 { Stamp::NEVER } else { Stamp::from(now) };
-        let failed = Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR);
+        let failure_flags = Flags::FAIL.with(Flags::PFAIL).with(Flags::NOADDR);
         let flags = if is_me && !line.flags.has(Flags::MYSELF) {
-            line.flags.without(failed).with(Flags::MYSELF)
+            line.flags.without(failure_flags).with(Flags::MYSELF)
         } else {
             line.flags
         };
@@ -233,8 +233,8 @@ impl Cluster {
     /// other nodes as importing.
     pub fn verify_config_with_data(&mut self, cx: &mut BusContext<'_>) {
         for slot in Slot::all() {
-            let known = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
-            if known || !cx.others.has_keys_in(slot) {
+            let is_expected = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
+            if is_expected || !cx.others.has_keys_in(slot) {
                 continue;
             }
             match self.owner(slot) {

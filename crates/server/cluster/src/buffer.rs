@@ -5,7 +5,7 @@
 //! string: it doubles when it grows, is rounded up to the allocator's size class, and is trimmed by a cron tick that
 //! finds four times as much free as used.
 //!
-//! Invariant: `used` is the size of the packets in `waiting`, less the part of the first that the kernel has accepted.
+//! Invariant: `used` is the size of the packets in `queue`, less the part of the first that the kernel has accepted.
 //!
 //! In Redis: `clusterLink` (cluster.h), `clusterSendMessage`, `clusterWriteHandler`, `resizeClusterLinkBuffer`;
 //! `sdsMakeRoomFor` (sds.c), jemalloc's size classes.

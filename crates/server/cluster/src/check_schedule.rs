@@ -43,7 +43,7 @@ pub(super) struct PeerCheck {
 pub(super) struct PeerCheckSchedule {
     /// The peers that may be due before `until`, in hash order.
     due_soon: Vec<PeerCheck>,
-    /// The earliest due time in `soon`, in Unix milliseconds.
+    /// The earliest due time in `due_soon`, in Unix milliseconds.
     earliest: u64,
     /// When the list expires. No unlisted peer is due before this time.
     until: Stamp,
@@ -91,19 +91,20 @@ impl PeerCheckSchedule {
         self.invalidate();
     }
 
+    /// Rebuilds `due_soon` with the peers that may become due before the new `until`.
     fn list(&mut self, now: Stamp, roster: &Roster, forced_peer: Option<PeerIx>) {
-        let half = self.timeout.0 / 2;
-        let ahead =
-            if roster.len() < SMALL_CLUSTER_NODES { half } else { half / LOOKAHEAD_DIVISOR };
-        self.until = Stamp::new(now.ms().saturating_add(ahead));
-        let recent = Stamp::new(now.ms().saturating_sub(half - ahead));
+        let half_timeout = self.timeout.0 / 2;
+        let lookahead_ms =
+            if roster.len() < SMALL_CLUSTER_NODES { half_timeout } else { half_timeout / LOOKAHEAD_DIVISOR };
+        self.until = Stamp::new(now.ms().saturating_add(lookahead_ms));
+        let recent = Stamp::new(now.ms().saturating_sub(half_timeout - lookahead_ms));
         let recent = roster.bits_table().compact_threshold(recent);
         self.due_soon.clear();
         self.earliest = 0;
         prefetch(roster.all_bits());
         for chunk in roster.directory().hash_order().chunks(RowMask::MAX) {
-            let is_listed = |&word: &u16| {
-                let index = RawPeerIx(word).index();
+            let is_listed = |&raw_ix: &u16| {
+                let index = RawPeerIx(raw_ix).index();
                 !roster.all_bits()[index].has_answered_since(recent)
                     | (index == PeerIx::index_or_none(forced_peer))
             };
@@ -125,8 +126,8 @@ impl PeerCheck {
     pub(super) fn at(ix: PeerIx, peer: Peer<'_>, timeout: Millis) -> PeerCheck {
         let silent_since =
             if peer.is_ping_pending() { peer.ping_sent() } else { peer.pong_received() };
-        let never = peer.flags().has(PASSIVE) || !(peer.is_ping_pending() || peer.is_linked());
-        PeerCheck { ix, due: if never { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 } }
+        let is_never_due = peer.flags().has(PASSIVE) || !(peer.is_ping_pending() || peer.is_linked());
+        PeerCheck { ix, due: if is_never_due { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 } }
     }
     #[inline]
     pub(super) fn is_due(&self, now: Stamp) -> bool {

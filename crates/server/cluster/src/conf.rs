@@ -67,10 +67,10 @@ impl Cluster {
         if self.file.saves == 0 {
             return None;
         }
-        let saved =
+        let was_saved =
             |peer: Peer<'_>| peer.saves_when_added() < self.file.saves && !peer.in_handshake();
         let lines =
-            self.peers().filter(|(_, peer)| saved(*peer)).map(|(ix, _)| self.saved_line(ix));
+            self.peers().filter(|(_, peer)| was_saved(*peer)).map(|(ix, _)| self.saved_line(ix));
         let nodes = lines.collect();
         let (current_epoch, last_vote_epoch) = (self.file.current_epoch, self.file.last_vote_epoch);
         let vars = format!("vars currentEpoch {current_epoch} lastVoteEpoch {last_vote_epoch}\n");

@@ -134,8 +134,8 @@ impl BusConnections {
         }
     }
     pub(super) fn remove(&mut self, conn: ConnId) {
-        let was = self.by_conn.get(conn);
-        self.unbound_count -= usize::from(was.is_some_and(|connection| connection.peer.is_none()));
+        let removed = self.by_conn.get(conn);
+        self.unbound_count -= usize::from(removed.is_some_and(|connection| connection.peer.is_none()));
         Arc::make_mut(&mut self.by_conn).remove(conn);
         Arc::make_mut(&mut self.ends).remove(conn);
         self.outgoing.remove(conn);
@@ -222,13 +222,13 @@ impl Cluster {
         let Some(peer) = self.connections.get(conn).and_then(|connection| connection.peer) else {
             return;
         };
-        let waits = self.connections.outgoing.has_unsent(conn);
-        if waits {
+        let has_backlog = self.connections.outgoing.has_unsent(conn);
+        if has_backlog {
             self.send_first_packet(peer, cx);
         }
         let link = self.peer(peer).link().map(|link| BusLink { up: true, ..link });
         self.roster.set_link(peer, link);
-        if waits {
+        if has_backlog {
             self.connections.outgoing.write(conn, cx.out)
         } else {
             self.send_first_packet(peer, cx)

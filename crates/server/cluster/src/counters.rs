@@ -49,6 +49,7 @@ impl Counters {
         self.bytes
     }
 
+    /// Adds a packet's size. `direction` is 0 for sent and 1 for received.
     #[cold]
     fn count_bytes(&mut self, message: &Message, direction: usize) {
         let publishes = matches!(message.kind(), MessageKind::Publish | MessageKind::PublishShard);

@@ -42,22 +42,22 @@ impl Cluster {
         if self.ticks.is_multiple_of(RANDOM_PING_TICKS) {
             self.ping_at_random(cx);
         }
-        let suspected = self.check_peers(cx);
+        let has_new_suspect = self.check_peers(cx);
         self.ensure_replication(cx);
         self.manual_failover_timeout(cx);
         if self.me().is_replica() {
-            let counted = match self.orphans {
-                Some(counted) => counted,
+            let replica_counts = match self.orphans {
+                Some(replica_counts) => replica_counts,
                 None => self.count_orphans(),
             };
-            self.orphans = Some(counted);
+            self.orphans = Some(replica_counts);
             self.manual_failover_step(cx);
             self.failover_step(cx);
             if self.me().is_replica() {
-                self.migration_step(counted, cx);
+                self.migration_step(replica_counts, cx);
             }
         }
-        if suspected || !self.state.ok {
+        if has_new_suspect || !self.state.ok {
             self.update_state(cx);
         }
     }
@@ -106,8 +106,8 @@ impl Cluster {
             {
                 continue;
             }
-            let silent = |other: PeerIx| self.peer(other).pong_received() > peer.pong_received();
-            if chosen.is_none_or(silent) {
+            let has_newer_pong = |other: PeerIx| self.peer(other).pong_received() > peer.pong_received();
+            if chosen.is_none_or(has_newer_pong) {
                 chosen = Some(ix);
             }
         }
@@ -119,27 +119,27 @@ impl Cluster {
     /// Step 4: pings peers that were silent for half the node timeout, closes stalled links, and flags `PFAIL` the
     /// peers that did not answer for the whole timeout. Returns whether any peer was newly flagged.
     fn check_peers(&mut self, cx: &mut BusContext<'_>) -> bool {
-        let stamp = Stamp::from(cx.now);
+        let now = Stamp::from(cx.now);
         let timeout = cx.config.cluster_node_timeout.0;
-        let waiting = self.manual.waiting_replica().filter(|_| self.me().is_master());
+        let failover_replica = self.manual.waiting_replica().filter(|_| self.me().is_master());
         let mut suspected = false;
-        let soon = self.check_schedule.begin(stamp, Millis(timeout), &self.roster, waiting);
+        let soon = self.check_schedule.begin(now, Millis(timeout), &self.roster, failover_replica);
         debug_assert!(
-            self.lists_all_due_peers(soon.as_deref().unwrap_or_default(), stamp, timeout),
+            self.lists_all_due_peers(soon.as_deref().unwrap_or_default(), now, timeout),
             "every due peer is listed"
         );
         let Some(mut soon) = soon else { return false };
         for checks in soon.chunks_mut(RowMask::MAX) {
-            let due = RowMask::of(checks, |check| check.is_due(stamp));
+            let due = RowMask::of(checks, |check| check.is_due(now));
             for at in due.clone() {
                 self.prefetch_rows_of(checks[at].ix);
             }
             for at in due {
                 let ix = checks[at].ix;
-                if self.peer(ix).is_link_stalled(stamp, timeout) {
+                if self.peer(ix).is_link_stalled(now, timeout) {
                     self.free_link(ix, cx.out);
                 }
-                match self.peer(ix).required_action(stamp, timeout, waiting == Some(ix)) {
+                match self.peer(ix).required_action(now, timeout, failover_replica == Some(ix)) {
                     PeerAction::Nothing => {}
                     PeerAction::Ping => self.send_ping(ix, cx),
                     PeerAction::Suspect => {
@@ -192,12 +192,12 @@ impl Cluster {
         self.suspected.insert(ix, saves);
         self.check_schedule.settled = false;
         self.roster.bits_mut(ix).insert(Flags::PFAIL);
-        let fact = ServerEvent::Pfail { peer: self.peer(ix).id() };
+        let event = ServerEvent::Pfail { peer: self.peer(ix).id() };
         if self.rules.only_voters_report && self.may_report(PeerIx::MYSELF) {
-            cx.out.events.push(fact);
+            cx.out.events.push(event);
             self.mark_failed_if_agreed(ix, cx);
         } else {
-            self.note_with_text(fact, cx.out, |it| {
+            self.note_with_text(event, cx.out, |it| {
                 format!("NODE {} possibly failing.", it.label(ix))
             });
         }
@@ -225,8 +225,8 @@ impl Peer<'_> {
         if self.flags().has(PASSIVE) {
             return PeerAction::Nothing;
         }
-        let silent = !self.is_ping_pending() && now.since(self.pong_received()) > timeout / 2;
-        if self.is_linked() && (silent || paused_for) {
+        let is_silent = !self.is_ping_pending() && now.since(self.pong_received()) > timeout / 2;
+        if self.is_linked() && (is_silent || paused_for) {
             return PeerAction::Ping;
         }
         if !self.is_ping_pending() || self.flags().has(Flags::PFAIL.with(Flags::FAIL)) {

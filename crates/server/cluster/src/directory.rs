@@ -70,7 +70,7 @@ impl Directory {
         let file_order_index = FileOrderIndex::of(numbering);
         let (mut words, mut numbers_at) = (Vec::new(), 0);
         if file_order_index.is_none() {
-            words.extend(numbering.indices().iter().map(|place| place.map_or(0, PeerIx::raw)));
+            words.extend(numbering.indices().iter().map(|peer_ix| peer_ix.map_or(0, PeerIx::raw)));
             numbers_at = words.len();
             words.extend(
                 numbering.numbers().iter().map(|number| number.map_or(0, ShortCardNo::raw)),
@@ -108,14 +108,14 @@ impl Directory {
         if let Some(&word) = self.words[..self.numbers_at].get(number.index()) {
             return PeerIx::from_raw(word);
         }
-        let filed = self.file_order_index.filter(|_| number.index() < self.len())?;
-        Some(PeerIx::from_index(filed.index(number)))
+        let file_order = self.file_order_index.filter(|_| number.index() < self.len())?;
+        Some(PeerIx::from_index(file_order.index(number)))
     }
     /// The card number of a peer; `None` for the node itself.
     pub(super) fn number(&self, ix: PeerIx) -> Option<CardNo> {
         let peer = (ix != PeerIx::MYSELF).then(|| RawPeerIx(ix.raw()))?;
         self.file_order_index
-            .map_or_else(|| self.table_index().number(peer), |filed| filed.number(peer))
+            .map_or_else(|| self.table_index().number(peer), |file_order| file_order.number(peer))
     }
     #[inline]
     pub(super) fn sampler(&self) -> PeerSampler<'_> {
@@ -132,12 +132,12 @@ impl Directory {
 impl FileOrderIndex {
     fn of(numbering: &Numbering) -> Option<FileOrderIndex> {
         let (own, others) = numbering.numbers().split_first()?;
-        let filed = FileOrderIndex { own: u32::from(own.as_ref()?.raw() - 1) };
-        let is_in_line = |(number, word): (&Option<ShortCardNo>, u16)| {
-            number.is_some_and(|number| Some(number.to_card_no()) == filed.number(RawPeerIx(word)))
+        let file_order = FileOrderIndex { own: u32::from(own.as_ref()?.raw() - 1) };
+        let is_in_file_order = |(number, word): (&Option<ShortCardNo>, u16)| {
+            number.is_some_and(|number| Some(number.to_card_no()) == file_order.number(RawPeerIx(word)))
         };
-        (filed.own as usize <= others.len() && others.iter().zip(2..).all(is_in_line))
-            .then_some(filed)
+        (file_order.own as usize <= others.len() && others.iter().zip(2..).all(is_in_file_order))
+            .then_some(file_order)
     }
 }
 
@@ -219,9 +219,9 @@ mod check {
     /// Builds a directory for nodes with these card numbers. The first is the node itself, and 0 means no number.
     fn directory(numbers: &[u16]) -> Directory {
         let (mut order, mut numbering) = (HashOrder::new(1), Numbering::default());
-        let places: Vec<PeerIx> = (0..numbers.len()).map(PeerIx::from_index).collect();
-        order.insert_all(&places, |ix| slotlab_common::primitives::NodeId([ix.raw() as u8; 20]));
-        for (&ix, &number) in places.iter().zip(numbers) {
+        let peer_ixs: Vec<PeerIx> = (0..numbers.len()).map(PeerIx::from_index).collect();
+        order.insert_all(&peer_ixs, |ix| slotlab_common::primitives::NodeId([ix.raw() as u8; 20]));
+        for (&ix, &number) in peer_ixs.iter().zip(numbers) {
             numbering.add_row();
             ShortCardNo::from_raw(number).into_iter().for_each(|short| numbering.insert(ix, short));
         }
@@ -230,13 +230,13 @@ mod check {
 
     #[test]
     fn cards_name_their_places_with_tables_and_without() {
-        let filed = [[1, 2, 3, 4], [3, 1, 2, 4], [4, 1, 2, 3]];
+        let file_order = [[1, 2, 3, 4], [3, 1, 2, 4], [4, 1, 2, 3]];
         let listed = [[5, 1, 2, 3], [0, 1, 2, 3], [1, 2, 0, 4], [1, 3, 2, 4], [2, 3, 4, 5]];
-        for numbers in filed.iter().chain(&listed) {
+        for numbers in file_order.iter().chain(&listed) {
             let directory = directory(numbers);
             assert_eq!(
                 directory.file_order_index().is_some(),
-                filed.contains(numbers),
+                file_order.contains(numbers),
                 "{numbers:?}"
             );
             for word in 1..=6 {

@@ -131,8 +131,8 @@ impl Cluster {
         if self.rules.ranked_elections {
             return self.schedule_ranked_election(cx);
         }
-        let drawn = cx.rng.below(DELAY_UNIT_MS);
-        let jitter = self.pinned_jitter(DELAY_UNIT_MS).unwrap_or(drawn);
+        let random_jitter = cx.rng.below(DELAY_UNIT_MS);
+        let jitter = self.pinned_jitter(DELAY_UNIT_MS).unwrap_or(random_jitter);
         if self.manual.is_pending() {
             // The operator chose this replica, so there is no FAIL and no rival to wait for.
             self.todo.failover = true;

@@ -26,8 +26,8 @@ impl Cluster {
 
     /// Takes a new config epoch, unless this node's is the greatest already.
     pub(super) fn bump_epoch(&mut self, out: &mut Outbox) -> Option<Epoch> {
-        let mine = self.me().config_epoch();
-        if mine != Epoch(0) && mine == self.greatest_epoch() {
+        let my_epoch = self.me().config_epoch();
+        if my_epoch != Epoch(0) && my_epoch == self.greatest_epoch() {
             return None;
         }
         let epoch = self.take_next_epoch();
@@ -38,11 +38,11 @@ impl Cluster {
     /// Resolves a config epoch collision between two masters: the one with the smaller ID takes a new epoch.
     pub(super) fn resolve_collision(&mut self, sender: PeerIx, header: &Header, out: &mut Outbox) {
         let (me, peer) = (self.me(), self.peer(sender));
-        let collide = me.is_master()
+        let must_bump = me.is_master()
             && peer.is_master()
             && header.config_epoch == me.config_epoch()
             && peer.id() > me.id();
-        if collide {
+        if must_bump {
             let epoch = self.take_next_epoch();
             out.record_event(ServerEvent::EpochCollision { peer: header.sender, epoch });
         }

@@ -137,13 +137,13 @@ impl Cluster {
         for field in fields {
             match field {
                 ("shard-id", id) => changed |= id.parse().is_ok_and(|id| self.learn_shard(ix, id)),
-                ("nodename", given) => name = Some(given),
+                ("nodename", node_name) => name = Some(node_name),
                 (flag, _) => master_failed |= flag == MASTER_FAILED,
             }
         }
         changed |= self.human_name(ix) != name;
-        let known = self.extensions.edit(ix);
-        (known.name, known.master_failed) = (name.map(Arc::from), master_failed);
+        let stored = self.extensions.edit(ix);
+        (stored.name, stored.master_failed) = (name.map(Arc::from), master_failed);
         changed
     }
 
@@ -156,10 +156,10 @@ impl Cluster {
         sender: PeerIx,
         cx: &mut BusContext<'_>,
     ) {
-        let kept = [Some(PeerIx::MYSELF), Some(sender), self.me().master()];
-        let Some(gone) = self.find(&id).filter(|ix| !kept.contains(&Some(*ix))) else { return };
+        let protected = [Some(PeerIx::MYSELF), Some(sender), self.me().master()];
+        let Some(forgotten_ix) = self.find(&id).filter(|ix| !protected.contains(&Some(*ix))) else { return };
         self.blacklist.insert(id, until);
-        self.remove_peer(gone, cx.out);
+        self.remove_peer(forgotten_ix, cx.out);
         cx.out.record_event(ServerEvent::Forgotten { peer: id });
         self.shared_header = None;
         self.save_and_update_state();

@@ -27,16 +27,16 @@ impl Cluster {
     /// The nodes flagged `PFAIL` or `FAIL`, in the order of [`Cluster::peers`].
     pub fn failing_peers(&self) -> impl Iterator<Item = PeerIx> {
         let failing = Flags::PFAIL.with(Flags::FAIL);
-        let any = PeerBits::any(self.roster.all_bits()).flags().has(failing);
-        let all = if any { self.roster.order() } else { &[] };
-        all.iter().copied().filter(move |&ix| self.peer(ix).flags().has(failing))
+        let is_any_failing = PeerBits::any(self.roster.all_bits()).flags().has(failing);
+        let candidates = if is_any_failing { self.roster.order() } else { &[] };
+        candidates.iter().copied().filter(move |&ix| self.peer(ix).flags().has(failing))
     }
 
     /// Drops reports that are too old and counts the rest.
     pub(super) fn valid_reports(&mut self, now: Time, node: PeerIx, timeout: Millis) -> usize {
         let now = Stamp::from(now);
-        let valid = |report: &FailureReport| now.since(report.at) <= REPORT_VALIDITY * timeout.0;
-        self.retain_reports(node, valid);
+        let is_valid = |report: &FailureReport| now.since(report.at) <= REPORT_VALIDITY * timeout.0;
+        self.retain_reports(node, is_valid);
         self.reports_about(node).len()
     }
     /// The failure reports about a node, oldest first.
@@ -122,8 +122,8 @@ impl Cluster {
         if !self.peer(node).flags().has(Flags::PFAIL) {
             return;
         }
-        let heard = self.valid_reports(cx.now, node, cx.config.cluster_node_timeout) as u32;
-        let reports = heard + u32::from(self.may_report(PeerIx::MYSELF));
+        let others_reports = self.valid_reports(cx.now, node, cx.config.cluster_node_timeout) as u32;
+        let reports = others_reports + u32::from(self.may_report(PeerIx::MYSELF));
         let needed = self.quorum();
         if reports < needed {
             return;

@@ -47,12 +47,12 @@ impl Cluster {
         cx: &mut BusContext<'_>,
     ) {
         let reporter = sender.filter(|&ix| self.may_report(ix));
-        while let [entry, behind @ ..] = rest {
-            rest = behind;
+        while let [entry, tail @ ..] = rest {
+            rest = tail;
             let roster = &mut self.roster;
-            let known = roster.peer_by_card(entry.card);
-            let known = known.or_else(|| roster.look_up(entry.card, cx.out.cards.get(entry.card)));
-            match (known, sender) {
+            let known_peer = roster.peer_by_card(entry.card);
+            let known_peer = known_peer.or_else(|| roster.look_up(entry.card, cx.out.cards.get(entry.card)));
+            match (known_peer, sender) {
                 (Some(node), _) => self.apply_gossip_entry(reporter, node, entry, cx),
                 (None, Some(_)) => self.add_gossiped_node(cx.now, entry, cx.out),
                 (None, None) => {}
@@ -71,8 +71,8 @@ impl Cluster {
         let latest_s = max_accepted_pong_s(now);
         let (directory, table) = self.roster.gossip_tables_mut();
         let (range, rows) = (table.compact_range(latest_s), table.rows_mut());
-        let left = match directory.file_order_index() {
-            Some(filed) => update_pong_times_outlined(section, filed, rows, range),
+        let left_count = match directory.file_order_index() {
+            Some(file_order) => update_pong_times_outlined(section, file_order, rows, range),
             None => {
                 // The peer rows need no prefetch: they were read to build the packet that this one answers, or the
                 // reply to this one.
@@ -80,7 +80,7 @@ impl Cluster {
                 update_pong_times(section, directory.table_index(), rows, range)
             }
         };
-        &section[section.len() - left..]
+        &section[section.len() - left_count..]
     }
 
     /// Applies one entry about a known node. `reporter` is the sender, if its failure reports count.
@@ -91,18 +91,18 @@ impl Cluster {
         entry: &Gossip,
         cx: &mut BusContext<'_>,
     ) {
-        let failing = entry.flags.has(FAILING);
+        let is_failing = entry.flags.has(FAILING);
         if let Some(reporter) = reporter.filter(|_| node != PeerIx::MYSELF) {
-            if failing {
+            if is_failing {
                 self.add_failure_report(node, reporter, cx);
             } else if self.is_reported(node) {
                 self.drop_report(node, reporter, cx);
             }
         }
-        if !failing {
+        if !is_failing {
             let timeout = cx.config.cluster_node_timeout;
-            let is_well = !self.is_reported(node) || self.valid_reports(cx.now, node, timeout) == 0;
-            if is_well && entry.pong_received_s <= max_accepted_pong_s(cx.now) {
+            let is_unreported = !self.is_reported(node) || self.valid_reports(cx.now, node, timeout) == 0;
+            if is_unreported && entry.pong_received_s <= max_accepted_pong_s(cx.now) {
                 self.roster.apply_gossiped_pong(node, entry.pong_received_s);
             }
             self.apply_gossiped_address(node, entry, cx);

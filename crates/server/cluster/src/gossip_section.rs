@@ -36,8 +36,8 @@ impl Cluster {
     pub(super) fn build_gossip(&mut self, section: &mut Vec<Gossip>, cx: &mut BusContext<'_>) {
         let (Outbox { scratch, cards, .. }, roster) = (&mut *cx.out, &mut self.roster);
         // Each drawn node that turns out to be unusable lowers the number of possible entries by one.
-        let mut hoped_for = roster.len().saturating_sub(2);
-        let wanted = (roster.len() / 10).max(MIN_ENTRIES).min(hoped_for);
+        let mut max_entries = roster.len().saturating_sub(2);
+        let wanted = (roster.len() / 10).max(MIN_ENTRIES).min(max_entries);
         if section.len() != wanted {
             section.resize(wanted, BLANK);
         }
@@ -46,36 +46,36 @@ impl Cluster {
             prefetch(roster.all_bits());
         }
         let (mut sample, drawn) = scratch.sample(roster.row_count());
-        let (mut filled, mut draws) = (0, wanted * DRAWS_PER_ENTRY);
-        while filled < wanted.min(hoped_for) && draws > 0 {
-            let drawn = &mut drawn[..(wanted - filled).min(draws)];
-            draws -= drawn.len();
+        let (mut filled, mut draws_left) = (0, wanted * DRAWS_PER_ENTRY);
+        while filled < wanted.min(max_entries) && draws_left > 0 {
+            let drawn = &mut drawn[..(wanted - filled).min(draws_left)];
+            draws_left -= drawn.len();
             roster.directory().sampler().draw_all(cx.rng, drawn);
             let mut rest = &*drawn;
             loop {
-                let room = wanted.min(hoped_for);
+                let capacity = wanted.min(max_entries);
                 let left;
-                let open = &mut section[..room];
+                let entries = &mut section[..capacity];
                 let directory = roster.directory();
                 (filled, left) = match directory.file_order_index() {
-                    Some(filed) => fill_entries(roster, filed, rest, &mut sample, open, filled),
+                    Some(file_order) => fill_entries(roster, file_order, rest, &mut sample, entries, filled),
                     None => fill_entries(
                         roster,
                         directory.table_index(),
                         rest,
                         &mut sample,
-                        open,
+                        entries,
                         filled,
                     ),
                 };
-                let ([peer, behind @ ..], true) = (&rest[rest.len() - left..], filled < room)
+                let ([peer, tail @ ..], true) = (&rest[rest.len() - left..], filled < capacity)
                 else {
                     break;
                 };
                 let ix = RawPeerIx(*peer).ix();
-                rest = behind;
+                rest = tail;
                 if !is_gossip_candidate(roster.bits(ix)) {
-                    hoped_for -= usize::from(!roster.bits(ix).flags().has(NEVER_DRAWN));
+                    max_entries -= usize::from(!roster.bits(ix).flags().has(NEVER_DRAWN));
                 } else if sample.insert(ix.index()) {
                     section[filled] = entry(roster, ix, cards);
                     filled += 1;
@@ -137,9 +137,9 @@ fn fill_entries_fast<const AWAITS: bool>(
     while let Some(peer) = rest.next().copied().map(RawPeerIx) {
         let bits = all_bits[peer.index()];
         let second = bits.pong().second;
-        let is_usual = bits.is_linked_without(NEVER_DRAWN.with(NEVER_GOSSIPED)) && second != 0;
+        let fits_fast_path = bits.is_linked_without(NEVER_DRAWN.with(NEVER_GOSSIPED)) && second != 0;
         let (true, Some(card), Some(entry)) =
-            (is_usual, cards.number(peer), section.get_mut(filled))
+            (fits_fast_path, cards.number(peer), section.get_mut(filled))
         else {
             return (filled, rest.len() + 1);
         };

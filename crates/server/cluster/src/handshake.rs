@@ -21,10 +21,10 @@ use std::sync::Arc;
 impl Cluster {
     /// CLUSTER MEET: introduces the node at an address, unless that is under way already.
     pub fn meet(&mut self, ip: Host, port: u16, bus_port: u16, cx: &mut BusContext<'_>) {
-        let same = |peer: Peer<'_>| {
+        let is_same_handshake = |peer: Peer<'_>| {
             peer.in_handshake() && peer.ip() == Some(ip) && peer.bus_port() == bus_port
         };
-        if !self.peers().any(|(_, peer)| same(peer)) {
+        if !self.peers().any(|(_, peer)| is_same_handshake(peer)) {
             let flags = Flags::HANDSHAKE.with(Flags::MEET);
             self.start_handshake(flags, ip, port, bus_port, cx);
         }
@@ -90,9 +90,9 @@ impl Cluster {
     ) -> bool {
         if let Some(known) = sender {
             // The handshake reached a node that is already known, possibly at a new address.
-            let reached = header.announced_ip.or(self.peer(node).ip());
-            let moved = reached.filter(|_| known != PeerIx::MYSELF);
-            if let Some(ip) = moved.filter(|ip| !self.is_at(known, *ip, header)) {
+            let reached_ip = header.announced_ip.or(self.peer(node).ip());
+            let peer_ip = reached_ip.filter(|_| known != PeerIx::MYSELF);
+            if let Some(ip) = peer_ip.filter(|ip| !self.is_at(known, *ip, header)) {
                 self.move_to(known, ip, header, cx);
             }
             self.remove_peer(node, cx.out);
@@ -146,8 +146,8 @@ impl Cluster {
             return self.move_to(node, ip, header, cx);
         }
         let inbound = self.roster.relations(node).inbound;
-        let is_news = inbound.is_some_and(|own| { own.conn } == conn && !own.is_from_peer_ip);
-        if is_news && header.announced_ip.is_none() {
+        let is_unconfirmed = inbound.is_some_and(|link| { link.conn } == conn && !link.is_from_peer_ip);
+        if is_unconfirmed && header.announced_ip.is_none() {
             self.roster.set_from_peer_ip(node, true);
         }
     }

@@ -24,14 +24,14 @@ impl Cluster {
     #[inline]
     pub(super) fn next_header(&mut self, cx: &BusContext<'_>) -> (Arc<Header>, HeaderCards) {
         let me = self.me();
-        let is_true = |SharedHeader { header, .. }: &&SharedHeader| {
+        let is_current = |SharedHeader { header, .. }: &&SharedHeader| {
             (header.flags == me.flags())
                 & (header.current_epoch == self.current_epoch)
                 & (header.offset == cx.others.offset())
                 & (header.state_ok == self.state.ok)
                 & (header.paused == (self.manual.is_pending() && me.is_master()))
         };
-        match self.cached_header().filter(is_true) {
+        match self.cached_header().filter(is_current) {
             Some(SharedHeader { header, cards, .. }) => {
                 debug_assert_eq!(**header, self.header(cx), "a header is never out of date");
                 (header.clone(), *cards)
@@ -79,13 +79,13 @@ impl Cluster {
     pub(super) fn header(&self, cx: &BusContext<'_>) -> Header {
         let me = self.me();
         let master = self.advertised_master().map(|ix| self.peer(ix));
-        let claim = master.unwrap_or(me);
+        let slot_owner = master.unwrap_or(me);
         Header {
             sender: me.id(),
             current_epoch: self.current_epoch,
-            config_epoch: claim.config_epoch(),
+            config_epoch: slot_owner.config_epoch(),
             offset: cx.others.offset(),
-            slots: claim.slots().clone(),
+            slots: slot_owner.slots().clone(),
             master: master.map(|master| master.id()),
             announced_ip: self.announced_ip(cx),
             port: me.port(),

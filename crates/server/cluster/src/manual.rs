@@ -47,8 +47,8 @@ impl ManualFailover {
         *self = ManualFailover::default();
     }
     /// Clears the requesting replica if it is the node being removed.
-    pub(super) fn forget(&mut self, gone: PeerIx) {
-        if self.replica == Some(gone) {
+    pub(super) fn forget(&mut self, removed: PeerIx) {
+        if self.replica == Some(removed) {
             self.replica = None;
         }
     }

@@ -32,28 +32,28 @@ impl Cluster {
     }
 
     /// Removes a node with its slots, failure reports, links and every other reference to it.
-    pub(super) fn remove_peer(&mut self, gone: PeerIx, out: &mut Outbox) {
-        debug_assert!(gone != PeerIx::MYSELF, "a node cannot forget itself");
-        self.slots.unbind_all(&mut self.roster, gone);
-        self.slots.migrating.retain(|_, to| *to != gone);
-        self.slots.importing.retain(|_, from| *from != gone);
-        self.reports.remove(&gone);
+    pub(super) fn remove_peer(&mut self, removed: PeerIx, out: &mut Outbox) {
+        debug_assert!(removed != PeerIx::MYSELF, "a node cannot forget itself");
+        self.slots.unbind_all(&mut self.roster, removed);
+        self.slots.migrating.retain(|_, to| *to != removed);
+        self.slots.importing.retain(|_, from| *from != removed);
+        self.reports.remove(&removed);
         for node in self.reports.keys().copied().collect::<Vec<_>>() {
-            self.retain_reports(node, |report| report.by != gone);
+            self.retain_reports(node, |report| report.by != removed);
         }
-        self.suspected.remove(&gone);
-        self.extensions.remove(gone);
-        self.meeting.retain(|ix| *ix != gone);
-        self.voted.remove(&gone);
-        self.orphaned.remove(&gone);
-        while let Some(replica) = self.roster.record(gone).first_replica {
+        self.suspected.remove(&removed);
+        self.extensions.remove(removed);
+        self.meeting.retain(|ix| *ix != removed);
+        self.voted.remove(&removed);
+        self.orphaned.remove(&removed);
+        while let Some(replica) = self.roster.record(removed).first_replica {
             self.roster.remove_replica(replica);
         }
-        self.leave_master(gone);
-        self.manual.forget(gone);
-        self.free_link(gone, out);
-        self.free_inbound(gone, out);
-        self.roster.remove(gone);
+        self.leave_master(removed);
+        self.manual.forget(removed);
+        self.free_link(removed, out);
+        self.free_inbound(removed, out);
+        self.roster.remove(removed);
         self.check_schedule.invalidate();
         self.orphans = None;
     }

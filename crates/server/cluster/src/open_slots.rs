@@ -20,11 +20,11 @@ impl Cluster {
         if !self.rules.replicated_setslot {
             return;
         }
-        let moved = |open: &BTreeMap<Slot, PeerIx>| -> Vec<Slot> {
+        let affected_slots = |open: &BTreeMap<Slot, PeerIx>| -> Vec<Slot> {
             let is_replaced = |other: PeerIx| other != master && self.in_same_shard(other, master);
             open.iter().filter(|(_, other)| is_replaced(**other)).map(|(slot, _)| *slot).collect()
         };
-        let (importing, migrating) = (moved(&self.slots.importing), moved(&self.slots.migrating));
+        let (importing, migrating) = (affected_slots(&self.slots.importing), affected_slots(&self.slots.migrating));
         self.slots.importing.extend(importing.iter().map(|slot| (*slot, master)));
         self.slots.migrating.extend(migrating.iter().map(|slot| (*slot, master)));
         for (slots, side, state) in

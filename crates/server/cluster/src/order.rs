@@ -152,9 +152,9 @@ mod check {
     fn many_at_once_stand_as_one_after_the_other() {
         let mut rng = Rng::new(Seed(5), 0);
         let ids: Vec<NodeId> = (0..300).map(|_| NodeId::random(&mut rng)).collect();
-        let places: Vec<PeerIx> = (0..ids.len()).map(PeerIx::from_index).collect();
+        let peer_ixs: Vec<PeerIx> = (0..ids.len()).map(PeerIx::from_index).collect();
         let mut slow = HashOrder::new(7);
-        for (count, &ix) in (1..).zip(&places) {
+        for (count, &ix) in (1..).zip(&peer_ixs) {
             if slow.is_full() {
                 let old = std::mem::replace(&mut slow, HashOrder::new(7));
                 slow.starts = vec![0; old.buckets() * 2 + 1];
@@ -162,7 +162,7 @@ mod check {
             }
             slow.insert(ix, &ids[ix.index()]);
             let mut fast = HashOrder::new(7);
-            fast.insert_all(&places[..count], |ix| ids[ix.index()]);
+            fast.insert_all(&peer_ixs[..count], |ix| ids[ix.index()]);
             assert_eq!(format!("{fast:?}"), format!("{slow:?}"));
         }
     }

@@ -52,13 +52,13 @@ impl Outgoing {
         &mut self,
         conn: ConnId,
         message: &Arc<Message>,
-        turn: u64,
+        current_round: u64,
     ) -> bool {
         if !self.buffers.is_empty() && self.queue_behind_unsent(conn, message) {
             return true;
         }
         let bytes = message.wire_len() as u32;
-        self.written.push(Written { conn, bytes, round: turn as u32 });
+        self.written.push(Written { conn, bytes, round: current_round as u32 });
         false
     }
 
@@ -99,30 +99,30 @@ impl Outgoing {
         self.buffers.remove(&conn);
     }
 
-    /// The used and allocated size of a link's send buffer. Packets of the event loop iteration `turn` count as not yet
+    /// The used and allocated size of a link's send buffer. Packets of the iteration `current_round` count as not yet
     /// written.
-    pub(super) fn buffer_size(&self, link: BusLink, turn: Option<u64>) -> BufferSize {
-        let unused = if link.created < self.last_tick { 0 } else { EMPTY };
+    pub(super) fn buffer_size(&self, link: BusLink, current_round: Option<u64>) -> BufferSize {
+        let idle_capacity = if link.created < self.last_tick { 0 } else { EMPTY };
         let buffer = self.buffers.get(&link.conn);
-        let mut room = buffer.map_or(BufferSize::new(unused), SendBuffer::size);
-        let (waiting, mut last) = (room.used, None);
+        let mut usage = buffer.map_or(BufferSize::new(idle_capacity), SendBuffer::size);
+        let (queued_bytes, mut last_round) = (usage.used, None);
         for written in self.written.iter().filter(|written| written.conn == link.conn) {
-            if last.is_some_and(|last| last != written.round) {
-                room.used = waiting;
+            if last_round.is_some_and(|last_round| last_round != written.round) {
+                usage.used = queued_bytes;
             }
-            last = Some(written.round);
-            room.add(u64::from(written.bytes));
+            last_round = Some(written.round);
+            usage.add(u64::from(written.bytes));
         }
-        if last.is_none_or(|last| turn.is_none_or(|turn| last != turn as u32)) {
-            room.used = waiting;
+        if last_round.is_none_or(|last_round| current_round.is_none_or(|current_round| last_round != current_round as u32)) {
+            usage.used = queued_bytes;
         }
-        room
+        usage
     }
 
-    /// Clears the list of writes, except those on the connections that `but` accepts.
-    pub(super) fn clear_written(&mut self, but: Option<impl Fn(ConnId) -> bool>) {
-        match but {
-            Some(but) => self.written.retain(|written| but(written.conn)),
+    /// Clears the list of writes, except those on the connections that `should_keep` accepts.
+    pub(super) fn clear_written(&mut self, should_keep: Option<impl Fn(ConnId) -> bool>) {
+        match should_keep {
+            Some(should_keep) => self.written.retain(|written| should_keep(written.conn)),
             None => self.written.clear(),
         }
     }
@@ -136,9 +136,9 @@ impl Outgoing {
         }
         self.buffers.values_mut().for_each(SendBuffer::trim);
         self.buffers.retain(|_, buffer| buffer.size() != BufferSize::new(0));
-        let over = |room: BufferSize| limit != 0 && limit < room.allocated;
+        let is_over_limit = |usage: BufferSize| limit != 0 && limit < usage.allocated;
         let sizes = self.buffers.iter().map(|(&conn, buffer)| (conn, buffer.size()));
-        sizes.filter(|(_, room)| over(*room)).map(|(conn, room)| (conn, room.allocated)).collect()
+        sizes.filter(|(_, usage)| is_over_limit(*usage)).map(|(conn, usage)| (conn, usage.allocated)).collect()
     }
 }
 

@@ -51,15 +51,15 @@ impl Owners {
         }
         let before = (first < slot).then_some(Run { first, owner: old });
         let after = (slot + 1 < end).then_some(Run { first: slot + 1, owner: old });
-        let own = Run { first: slot, owner };
-        self.0.splice(at..=at, before.into_iter().chain([own]).chain(after));
+        let new_run = Run { first: slot, owner };
+        self.0.splice(at..=at, before.into_iter().chain([new_run]).chain(after));
         self.join(at + 1 + usize::from(before.is_some()));
         self.join(at + usize::from(before.is_some()));
     }
 
     /// Unassigns all slots of `owner`.
     pub(super) fn clear(&mut self, owner: PeerIx) {
-        self.0.iter_mut().for_each(|run| _ = run.owner.take_if(|own| *own == owner));
+        self.0.iter_mut().for_each(|run| _ = run.owner.take_if(|it| *it == owner));
         self.0.dedup_by_key(|run| run.owner);
     }
 

@@ -89,9 +89,9 @@ impl Cluster {
         let me = self.me();
         let my_master = if me.is_master() { Some(PeerIx::MYSELF) } else { me.master() };
         if self.rules.replicated_setslot {
-            let new = slots.without(self.peer(claimant).slots());
+            let newly_claimed = slots.without(self.peer(claimant).slots());
             let taken =
-                new.iter().filter(|&slot| self.claim_wins(slot, self.owner(slot), epoch)).collect();
+                newly_claimed.iter().filter(|&slot| self.claim_wins(slot, self.owner(slot), epoch)).collect();
             self.close_moved_slots(claimant, &taken, cx.out);
         }
         let changes = self.rebind(claimant, epoch, slots, my_master);
@@ -114,8 +114,8 @@ impl Cluster {
             self.become_replica_of(claimant, why, cx);
             self.save_and_fsync();
             self.save_and_update_state();
-        } else if let Some(head) = self.master_of_master() {
-            self.become_replica_of(head, ReplicaReason::MasterIsReplica, cx);
+        } else if let Some(top_master) = self.master_of_master() {
+            self.become_replica_of(top_master, ReplicaReason::MasterIsReplica, cx);
         } else {
             for slot in changes
                 .mine
@@ -185,6 +185,7 @@ impl Cluster {
         }
     }
 
+    /// Gives `claimant` the claimed slots that it wins, and marks those that it no longer claims as unclaimed.
     fn rebind(
         &mut self,
         claimant: PeerIx,
@@ -199,8 +200,8 @@ impl Cluster {
             ReassignedSlots { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
         let held = self.peer(claimant).slots().clone();
         // A claim usually changes one or two of thousands of slots, so only the differences are visited.
-        let again: Vec<Slot> = self.slots.unclaimed.iter().filter(|&s| held.contains(s)).collect();
-        for slot in again.into_iter().filter(|&slot| claimed.contains(slot)) {
+        let unclaimed_held: Vec<Slot> = self.slots.unclaimed.iter().filter(|&s| held.contains(s)).collect();
+        for slot in unclaimed_held.into_iter().filter(|&slot| claimed.contains(slot)) {
             self.slots.set_unclaimed(slot, false);
         }
         for slot in held.without(claimed).iter() {
@@ -234,10 +235,10 @@ impl Cluster {
     ) -> Option<ReassignedSlots> {
         let first = claimed.iter().next().filter(|_| !self.peer(claimant).owns_slots())?;
         let owner = self.owner(first);
-        let all_of = |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
+        let claims_all_of = |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
         match owner {
             None if self.slots.are_settled_and_free(claimed) => {}
-            Some(old) if all_of(old) && self.claim_wins(first, owner, epoch) => {
+            Some(old) if claims_all_of(old) && self.claim_wins(first, owner, epoch) => {
                 self.slots.unbind_all(&mut self.roster, old)
             }
             None | Some(_) => return None,
@@ -267,8 +268,8 @@ impl Cluster {
     fn newer_owner(&self, sender: PeerIx, header: &Header) -> Option<PeerIx> {
         header.slots.without(self.peer(sender).slots()).iter().find_map(|slot| {
             let owner = self.owner(slot)?;
-            let newer = self.peer(owner).config_epoch() > header.config_epoch;
-            (newer && !self.slots.is_unclaimed(slot)).then_some(owner)
+            let is_newer = self.peer(owner).config_epoch() > header.config_epoch;
+            (is_newer && !self.slots.is_unclaimed(slot)).then_some(owner)
         })
     }
 
@@ -276,6 +277,6 @@ impl Cluster {
     fn master_of_master(&self) -> Option<PeerIx> {
         let me = self.me();
         let master = self.peer(me.master().filter(|_| me.is_replica())?);
-        master.master().filter(|&head| master.is_replica() && head != PeerIx::MYSELF)
+        master.master().filter(|&top_master| master.is_replica() && top_master != PeerIx::MYSELF)
     }
 }

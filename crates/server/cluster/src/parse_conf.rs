@@ -113,7 +113,7 @@ impl LoadedConf {
 /// Parses all lines. Empty ones are skipped, because Redis pads a file that has become shorter with newlines.
 fn read_lines(text: &str) -> Result<LoadedConf, LoadError> {
     let mut loaded = LoadedConf::default();
-    let mut names = 0;
+    let mut max_peer_count = 0;
     for line in text.split('\n').filter(|line| !line.is_empty()) {
         let unquoted: Vec<String>;
         // Only hand-edited files contain quotes, so other lines take a faster split: a thousand nodes read a million
@@ -133,8 +133,8 @@ fn read_lines(text: &str) -> Result<LoadedConf, LoadError> {
         } else {
             loaded.take_node(&words)?;
             // The node, its master and the other node of each open slot may each need a two-byte peer index.
-            names += 2 + words.iter().filter(|word| word.starts_with('[')).count();
-            if usize::from(u16::MAX) <= names {
+            max_peer_count += 2 + words.iter().filter(|word| word.starts_with('[')).count();
+            if usize::from(u16::MAX) <= max_peer_count {
                 return Err(Corrupted);
             }
         }
@@ -162,12 +162,12 @@ impl LoadedConf {
     }
 
     fn take_node(&mut self, words: &[&str]) -> Result<(), LoadError> {
-        let [id, at, flags, master, ping, pong, epoch, _, slots @ ..] = words else {
+        let [id, address_text, flags, master, ping, pong, epoch, _, slots @ ..] = words else {
             return Err(Corrupted);
         };
         let mut node = NodeLine {
             id: node_id(id)?,
-            address: address(at)?,
+            address: address(address_text)?,
             flags: self.flags(flags)?,
             master: if master.starts_with('-') { None } else { Some(node_id(master)?) },
             ping_sent: number(ping).unsigned_abs(),
@@ -207,8 +207,8 @@ fn number(text: &str) -> i64 {
     let text = text.trim_start();
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     let end = digits.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(digits.len());
-    let size = digits[..end].parse::<i64>().unwrap_or(if end == 0 { 0 } else { i64::MAX });
-    if text.starts_with('-') { -size } else { size }
+    let magnitude = digits[..end].parse::<i64>().unwrap_or(if end == 0 { 0 } else { i64::MAX });
+    if text.starts_with('-') { -magnitude } else { magnitude }
 }
 
 fn node_id(text: &str) -> Result<NodeId, LoadError> {
@@ -217,8 +217,8 @@ fn node_id(text: &str) -> Result<NodeId, LoadError> {
 
 /// `ip:port@bus port,hostname`; versions before 4 did not write the bus port, nor those before 7 a name.
 fn address(text: &str) -> Result<Address, LoadError> {
-    let (place, hostname) = text.split_once(',').unwrap_or((text, ""));
-    let (ip, ports) = place.rsplit_once(':').ok_or(Corrupted)?;
+    let (endpoint, hostname) = text.split_once(',').unwrap_or((text, ""));
+    let (ip, ports) = endpoint.rsplit_once(':').ok_or(Corrupted)?;
     let (port, bus_port) = ports.split_once('@').map_or((ports, None), |(a, b)| (a, Some(b)));
     let port = number(port) as u16;
     let bus_port = bus_port.map_or(port.wrapping_add(10_000), |bus_port| number(bus_port) as u16);

@@ -14,8 +14,8 @@ impl PeerIx {
     pub const MYSELF: PeerIx = PeerIx(NonZeroU16::MIN);
 
     pub(super) fn from_index(index: usize) -> PeerIx {
-        let place = u16::try_from(index + 1).expect("a roster has fewer than 65,535 places");
-        PeerIx(NonZeroU16::new(place).expect("it is one more than an index"))
+        let raw_value = u16::try_from(index + 1).expect("a roster has fewer than 65,535 places");
+        PeerIx(NonZeroU16::new(raw_value).expect("it is one more than an index"))
     }
     /// The raw value: the index plus one, so never 0.
     #[inline]
@@ -28,8 +28,8 @@ impl PeerIx {
     }
     /// The zero-based index, or `usize::MAX` for `None`, so that one comparison covers both cases.
     #[inline]
-    pub(super) fn index_or_none(place: Option<PeerIx>) -> usize {
-        usize::from(place.map_or(0, |place| place.0.get())).wrapping_sub(1)
+    pub(super) fn index_or_none(ix: Option<PeerIx>) -> usize {
+        usize::from(ix.map_or(0, |ix| ix.0.get())).wrapping_sub(1)
     }
     /// The zero-based index.
     #[inline]

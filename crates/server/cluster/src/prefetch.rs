@@ -64,11 +64,12 @@ pub(super) fn prefetch<T: Copy + Into<u32>>(table: &[T]) {
     }
 }
 
+/// Reads one row in each cache line of `table`, four lines per iteration.
 #[inline(never)]
 fn read_through<T: Copy + Into<u32>>(table: &[T]) {
     let per_line = CACHE_LINE_BYTES / size_of::<T>();
-    let fours = table.chunks_exact(4 * per_line);
-    let rest = fours.remainder().iter().step_by(per_line).fold(0, |any, &row| any | row.into());
-    let firsts = |four: &[T]| (0..4).fold(0, |any, line| any | four[line * per_line].into());
-    black_box(fours.fold(rest, |any, four| any | firsts(four)));
+    let line_groups = table.chunks_exact(4 * per_line);
+    let rest = line_groups.remainder().iter().step_by(per_line).fold(0, |any, &row| any | row.into());
+    let read_group = |group: &[T]| (0..4).fold(0, |any, line| any | group[line * per_line].into());
+    black_box(line_groups.fold(rest, |any, group| any | read_group(group)));
 }

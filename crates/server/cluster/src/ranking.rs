@@ -46,21 +46,21 @@ impl Cluster {
         if !self.rules.ranked_elections {
             return 0;
         }
-        let own = self.shard(PeerIx::MYSELF);
+        let my_shard = self.shard(PeerIx::MYSELF);
         let waiting = self
             .peers()
             .filter(|(_, peer)| peer.has_failed() && peer.owns_slots() && peer.has_replicas());
-        waiting.filter(|(ix, _)| self.shard(*ix) < own).count() as u32
+        waiting.filter(|(ix, _)| self.shard(*ix) < my_shard).count() as u32
     }
 
     /// Whether this replica and its shard both have rank 0, and all sibling replicas have announced the master's
     /// failure, so that their offsets are final. Only with ranked elections.
     pub(super) fn is_best_ranked(&self, offset: u64) -> bool {
-        let agrees = |ix| self.extensions.get(ix).is_some_and(|known| known.master_failed);
+        let has_seen_failure = |ix| self.extensions.get(ix).is_some_and(|it| it.master_failed);
         self.rules.ranked_elections
             && offset != 0
             && self.rank(offset) == 0
             && self.master_rank() == 0
-            && self.siblings().all(agrees)
+            && self.siblings().all(has_seen_failure)
     }
 }

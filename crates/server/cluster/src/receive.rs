@@ -206,8 +206,8 @@ impl Cluster {
             self.set_as_replica(sender);
             cx.out.record_event(ServerEvent::RoleSeen { peer: header.sender, role: Role::Replica });
         }
-        let known = self.peer(sender).master();
-        if known.is_some_and(|ix| self.peer(ix).id() == master) {
+        let known_master = self.peer(sender).master();
+        if known_master.is_some_and(|ix| self.peer(ix).id() == master) {
             return true;
         }
         if let Some(master) = self.find(&master) {

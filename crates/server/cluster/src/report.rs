@@ -142,11 +142,11 @@ impl Cluster {
     /// The open slots, ascending. A slot that is both migrating and importing is shown as migrating.
     fn open_slots(&self) -> Vec<OpenSlot> {
         let id = |peer| self.peer(peer).id();
-        let out = self.all_migrating().map(|(slot, to)| (slot, SlotDirection::Migrating, id(to)));
-        let entering = self.all_importing().filter(|&(slot, _)| self.migrating(slot).is_none());
-        let entering = entering.map(|(slot, from)| (slot, SlotDirection::Importing, id(from)));
-        let mut open: Vec<OpenSlot> = out
-            .chain(entering)
+        let outgoing = self.all_migrating().map(|(slot, to)| (slot, SlotDirection::Migrating, id(to)));
+        let incoming = self.all_importing().filter(|&(slot, _)| self.migrating(slot).is_none());
+        let incoming = incoming.map(|(slot, from)| (slot, SlotDirection::Importing, id(from)));
+        let mut open: Vec<OpenSlot> = outgoing
+            .chain(incoming)
             .map(|(slot, direction, peer)| OpenSlot { slot, direction, peer })
             .collect();
         open.arrange_by(|open| open.slot);
@@ -164,10 +164,10 @@ impl Cluster {
     }
     /// The bus links, in the order of [`Cluster::peers`], with each node's outbound link first.
     pub fn links(&self) -> impl Iterator<Item = LinkRow> {
-        self.roster.iter().flat_map(|(peer, known)| {
+        self.roster.iter().flat_map(|(peer, entry)| {
             let row = move |outbound: bool, link: BusLink| LinkRow { peer, outbound, link };
-            let out = known.link().map(|link| row(true, link));
-            out.into_iter().chain(known.inbound().map(|link| row(false, link)))
+            let out = entry.link().map(|link| row(true, link));
+            out.into_iter().chain(entry.inbound().map(|link| row(false, link)))
         })
     }
 

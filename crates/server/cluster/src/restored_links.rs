@@ -35,12 +35,12 @@ impl Cluster {
             self.connections.remove(attempt.conn);
         }
         self.check_schedule.invalidate();
-        let silent = rng.below((timeout.0 / 2).max(1));
-        let heard = Stamp::new(now.unix_ms().saturating_sub(silent));
+        let silence_ms = rng.below((timeout.0 / 2).max(1));
+        let last_pong = Stamp::new(now.unix_ms().saturating_sub(silence_ms));
         let roster = &mut self.roster;
-        roster.set_link(ix, Some(BusLink { conn, up: true, created: heard }));
-        roster.set_pong_received(ix, heard);
-        roster.set_data_received(ix, heard);
+        roster.set_link(ix, Some(BusLink { conn, up: true, created: last_pong }));
+        roster.set_pong_received(ix, last_pong);
+        roster.set_data_received(ix, last_pong);
         // Intern the peer's ID and address, so that all nodes share one copy.
         roster.number(ix, cards);
         self.connections.opened(conn, ix);

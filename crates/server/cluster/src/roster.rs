@@ -56,17 +56,17 @@ pub(super) struct Roster {
 
 impl Roster {
     /// A roster that knows only the node itself.
-    pub(super) fn new(flags: Flags, myself: PeerRecord, nothing: Arc<SlotSet>, key: u64) -> Roster {
+    pub(super) fn new(flags: Flags, myself: PeerRecord, no_slots: Arc<SlotSet>, hash_key: u64) -> Roster {
         let mut roster = Roster {
             bits: BitsTable::default(),
             activities: Vec::new(),
-            order: Arc::new(HashOrder::new(key)),
+            order: Arc::new(HashOrder::new(hash_key)),
             numbering: Arc::default(),
             directory: Directory::default(),
             directory_is_stale: false,
             relations: Pages::new(),
             records: Pages::new(),
-            empty_slots: nothing,
+            empty_slots: no_slots,
             hostnames: BTreeMap::new(),
             fail_times: BTreeMap::new(),
             vacant: Vec::new(),
@@ -95,8 +95,8 @@ impl Roster {
         assert!(number.is_none_or(|it| self.known_number(ix) == Some(it)), "and no other");
         let follows = |replica| self.relations(replica).master == Some(ix);
         assert!(self.get(ix).replicas().all(follows), "a master's replicas follow it");
-        let has_it = |master| self.get(master).replicas().any(|replica| replica == ix);
-        assert!(relations.master.is_none_or(has_it), "a replica is among its master's");
+        let lists_this_replica = |master| self.get(master).replicas().any(|replica| replica == ix);
+        assert!(relations.master.is_none_or(lists_this_replica), "a replica is among its master's");
     }
 
     /// How many nodes are known, the node itself and handshakes included.
@@ -161,11 +161,11 @@ impl Roster {
     pub(super) fn ping_pending_peers(&self) -> impl Iterator<Item = PeerIx> {
         const RUN: usize = 32;
         let runs = self.all_bits().chunks(RUN).enumerate();
-        let awaited =
+        let pending =
             runs.filter(|(_, run)| PeerBits::any(run).is_ping_pending()).flat_map(|(nth, run)| {
                 (nth * RUN..).zip(run).filter(|(_, bits)| bits.is_ping_pending())
             });
-        awaited.take(self.pending_ping_count).map(|(index, _)| PeerIx::from_index(index))
+        pending.take(self.pending_ping_count).map(|(index, _)| PeerIx::from_index(index))
     }
     /// The index of the node with this ID.
     #[inline]
@@ -219,9 +219,9 @@ impl Roster {
     }
     pub(super) fn set_config_epoch(&mut self, ix: PeerIx, epoch: Epoch) {
         self.activities[ix.index()].config_epoch = epoch;
-        let is_presented =
+        let is_in_header =
             ix == PeerIx::MYSELF || self.relations(PeerIx::MYSELF).master == Some(ix);
-        self.revision += u64::from(is_presented);
+        self.revision += u64::from(is_in_header);
     }
     #[inline]
     pub(super) fn set_ping_sent(&mut self, ix: PeerIx, at: Stamp) {

@@ -30,11 +30,11 @@ impl Cluster {
         let relations = self.roster.relations(sender);
         let is_its_connection = match message.body {
             Body::Pong(_) => {
-                relations.outbound.is_some_and(|Outbound { conn: own, .. }| own == conn)
+                relations.outbound.is_some_and(|Outbound { conn: link_conn, .. }| link_conn == conn)
             }
             Body::Ping(_) => {
-                relations.inbound.is_some_and(|Inbound { conn: own, is_from_peer_ip }| {
-                    own == conn && (is_from_peer_ip || message.header.announced_ip.is_some())
+                relations.inbound.is_some_and(|Inbound { conn: link_conn, is_from_peer_ip }| {
+                    link_conn == conn && (is_from_peer_ip || message.header.announced_ip.is_some())
                 }) && self.header_has_own_ip()
             }
             _ => false,

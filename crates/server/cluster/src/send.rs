@@ -146,12 +146,13 @@ impl Cluster {
         );
     }
 
-    fn pong_all(&mut self, wanted: fn(Peer<'_>, Peer<'_>) -> bool, cx: &mut BusContext<'_>) {
+    /// Sends a PONG to each linked peer for which the predicate, given this node and the peer, is true.
+    fn pong_all(&mut self, is_recipient: fn(Peer<'_>, Peer<'_>) -> bool, cx: &mut BusContext<'_>) {
         for at in 0..self.roster.len() {
             let ix = self.roster.order()[at];
             let peer = self.peer(ix);
-            let named = !peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE));
-            if named && peer.is_linked() && wanted(self.me(), peer) {
+            let is_other_member = !peer.flags().has(Flags::MYSELF.with(Flags::HANDSHAKE));
+            if is_other_member && peer.is_linked() && is_recipient(self.me(), peer) {
                 self.send_pong(ix, cx);
             }
         }
@@ -169,11 +170,11 @@ impl Cluster {
             return self.broadcast(Body::Publish { channel, message, shard }, cx);
         }
         let me = self.me();
-        let head = me.master().unwrap_or(PeerIx::MYSELF);
-        let mut ring = vec![head];
-        ring.extend(self.peer(head).replicas());
+        let shard_master = me.master().unwrap_or(PeerIx::MYSELF);
+        let mut shard_nodes = vec![shard_master];
+        shard_nodes.extend(self.peer(shard_master).replicas());
         let packet = self.packet(Body::Publish { channel, message, shard }, cx);
-        for peer in ring {
+        for peer in shard_nodes {
             if peer != PeerIx::MYSELF {
                 self.send_to(peer, packet.clone(), cx.out);
             }

@@ -36,11 +36,11 @@ impl Cluster {
 
     /// Stores the shard ID that a node announces, and returns whether it changed. A replica keeps its master's instead.
     pub(super) fn learn_shard(&mut self, ix: PeerIx, shard: NodeId) -> bool {
-        let is_news = self.peer(ix).master().is_none() && self.shard(ix) != shard;
-        if is_news {
+        let is_changed = self.peer(ix).master().is_none() && self.shard(ix) != shard;
+        if is_changed {
             self.set_shard(ix, shard);
         }
-        is_news
+        is_changed
     }
 
     /// This node leaves its shard for a new one.

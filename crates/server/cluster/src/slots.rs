@@ -27,11 +27,11 @@ pub(super) struct SlotTable {
 }
 
 impl SlotTable {
-    pub(super) fn new(nothing: Arc<SlotSet>) -> SlotTable {
+    pub(super) fn new(no_slots: Arc<SlotSet>) -> SlotTable {
         SlotTable {
             owners: Arc::new(Owners::unassigned()),
             assigned: 0,
-            unclaimed: nothing,
+            unclaimed: no_slots,
             migrating: BTreeMap::new(),
             importing: BTreeMap::new(),
             lost: Vec::new(),
@@ -88,10 +88,10 @@ impl SlotTable {
     fn assign(&mut self, roster: &mut Roster, slot: Slot, to: PeerIx) {
         Arc::make_mut(&mut self.owners).set(slot, Some(to));
         self.assigned += 1;
-        let first = !roster.get(to).owns_slots();
+        let is_first_slot = !roster.get(to).owns_slots();
         Arc::make_mut(&mut roster.relations_mut(to).slots).insert(slot);
         roster.bits_mut(to).mark_slots(true);
-        if first && roster.iter().any(|(_, peer)| !peer.is_replica() && peer.has_replicas()) {
+        if is_first_slot && roster.iter().any(|(_, peer)| !peer.is_replica() && peer.has_replicas()) {
             roster.bits_mut(to).insert(Flags::MIGRATE_TO);
         }
     }
@@ -156,10 +156,10 @@ impl SlotTable {
         if !roster.get(from).owns_slots() {
             return;
         }
-        let mine = is_own_shard(roster, from);
+        let is_my_shard = is_own_shard(roster, from);
         let slots = roster.get(from).slots().clone();
         roster.clear_slots(from);
-        if mine {
+        if is_my_shard {
             self.lost.extend(slots.iter());
         }
         Arc::make_mut(&mut self.owners).clear(from);

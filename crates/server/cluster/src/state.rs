@@ -57,20 +57,20 @@ impl Cluster {
         if !self.state.first_computed.is_set() {
             self.state.first_computed = now;
         }
-        let (me_master, state) = (self.me().is_master(), self.state);
-        if me_master && !state.ok && now.since(state.first_computed) < WRITABLE_DELAY.0 {
+        let (i_am_master, state) = (self.me().is_master(), self.state);
+        if i_am_master && !state.ok && now.since(state.first_computed) < WRITABLE_DELAY.0 {
             return;
         }
         let down = self.down_reason(now, cx.config.require_full_coverage);
-        let rejoin = cx.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
+        let rejoin_delay = cx.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
         match (state.ok, down) {
             (true, Some(why)) => {
                 self.state.ok = false;
                 cx.out.record_event(ServerEvent::StateFail { why });
             }
             (false, None) => {
-                let waits = now.since(self.state.last_minority) < rejoin;
-                if !(me_master && waits) {
+                let is_in_delay = now.since(self.state.last_minority) < rejoin_delay;
+                if !(i_am_master && is_in_delay) {
                     self.state.ok = true;
                     cx.out.record_event(ServerEvent::StateOk);
                 }
@@ -85,15 +85,15 @@ impl Cluster {
     /// The reason why the cluster is down in this node's view, if it is. Also updates the cluster size and
     /// `last_minority`.
     fn down_reason(&mut self, now: Stamp, require_full_coverage: bool) -> Option<DownReason> {
-        let hole = if require_full_coverage { self.first_uncovered_slot() } else { None };
+        let uncovered = if require_full_coverage { self.first_uncovered_slot() } else { None };
         let MasterCounts { size, reachable } = self.count_masters();
         self.state.size = size;
         let needed = self.quorum();
         if reachable < needed {
             self.state.last_minority = now;
-            return hole.or(Some(DownReason::Minority { reachable, needed }));
+            return uncovered.or(Some(DownReason::Minority { reachable, needed }));
         }
-        hole
+        uncovered
     }
 
     fn count_masters(&self) -> MasterCounts {
@@ -109,9 +109,9 @@ impl Cluster {
 
     /// The first slot that is unassigned or whose owner is flagged `FAIL`.
     fn first_uncovered_slot(&self) -> Option<DownReason> {
-        let served =
+        let serves_its_slots =
             |(_, peer): (PeerIx, super::Peer<'_>)| !peer.has_failed() || !peer.owns_slots();
-        if self.assigned_count() == Slot::COUNT && self.peers().all(served) {
+        if self.assigned_count() == Slot::COUNT && self.peers().all(serves_its_slots) {
             return None;
         }
         self.slots.runs().find_map(|(slot, owner)| match owner {

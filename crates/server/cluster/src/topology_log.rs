@@ -48,19 +48,19 @@ impl Cluster {
         }
     }
 
-    /// Records a fact. In versions that log topology changes, the more detailed `text` replaces the fact's usual log
+    /// Records an event. In versions that log topology changes, the more detailed `text` replaces its usual log
     /// line.
     pub(super) fn note_with_text(
         &self,
-        fact: ServerEvent,
+        event: ServerEvent,
         out: &mut Outbox,
         text: impl FnOnce(&Cluster) -> String,
     ) {
         if self.rules.logs_topology {
             self.log_topology(out, text);
-            out.events.push(fact);
+            out.events.push(event);
         } else {
-            out.record_event(fact);
+            out.record_event(event);
         }
     }
 
@@ -76,17 +76,17 @@ impl Cluster {
 
     /// Records and logs that this node becomes a replica of `master`. Call it before the node leaves its old shard.
     pub(super) fn note_new_master(&self, master: PeerIx, why: ReplicaReason, out: &mut Outbox) {
-        let fact = ServerEvent::BecameReplica { master: self.peer(master).id(), why };
+        let event = ServerEvent::BecameReplica { master: self.peer(master).id(), why };
         let reconfiguring = "Reconfiguring myself as a replica of";
         let failed_over = self.in_same_shard(PeerIx::MYSELF, master);
         match why {
-            ReplicaReason::Command | ReplicaReason::Migrated => out.record_event(fact),
-            ReplicaReason::MasterIsReplica => self.note_with_text(fact, out, |it| {
+            ReplicaReason::Command | ReplicaReason::Migrated => out.record_event(event),
+            ReplicaReason::MasterIsReplica => self.note_with_text(event, out, |it| {
                 let (new, old) = (it.peer(master).id(), it.my_master().unwrap_or(NodeId::ZERO));
                 format!("I'm a sub-replica! {reconfiguring} {new} from {old}")
             }),
             ReplicaReason::LostItsSlots | ReplicaReason::MasterLostItsSlots => {
-                self.note_with_text(fact, out, |it| {
+                self.note_with_text(event, out, |it| {
                     let new = it.label_in_shard(master);
                     if failed_over {
                         format!("Configuration change detected. {reconfiguring} node {new}")

@@ -26,11 +26,11 @@ impl Cluster {
         let stamp = Stamp::from(cx.now);
         let timeout = cx.config.cluster_node_timeout;
         match self.check_vote_request(stamp, candidate, request, timeout) {
-            Ok(about) => {
+            Ok(failed_master) => {
                 let epoch = self.current_epoch;
                 debug_assert!(self.last_vote_epoch != epoch, "one vote an epoch");
                 self.last_vote_epoch = epoch;
-                self.voted.insert(about, stamp);
+                self.voted.insert(failed_master, stamp);
                 self.save_and_fsync();
                 self.send_plain(candidate, Body::AuthAck, cx);
                 cx.out.record_event(ServerEvent::Voted { candidate: request.sender, epoch });
@@ -58,15 +58,15 @@ impl Cluster {
         if self.last_vote_epoch == current {
             return Err(Denial::AlreadyVoted { epoch: current });
         }
-        let about = self.failed_master_of(candidate, request.force_ack)?;
-        let voted = self.voted.get(&about).copied().unwrap_or(Stamp::NEVER);
-        let since = now.since(voted);
-        if since < VOTE_INTERVAL_TIMEOUTS * timeout.0 && !self.rules.elections_reset {
-            return Err(Denial::VotedRecently { wait: VOTE_INTERVAL_TIMEOUTS * timeout.0 - since });
+        let failed_master = self.failed_master_of(candidate, request.force_ack)?;
+        let voted = self.voted.get(&failed_master).copied().unwrap_or(Stamp::NEVER);
+        let ms_since_vote = now.since(voted);
+        if ms_since_vote < VOTE_INTERVAL_TIMEOUTS * timeout.0 && !self.rules.elections_reset {
+            return Err(Denial::VotedRecently { wait: VOTE_INTERVAL_TIMEOUTS * timeout.0 - ms_since_vote });
         }
         match self.newer_claim(request) {
             Some(denial) => Err(denial),
-            None => Ok(about),
+            None => Ok(failed_master),
         }
     }
 

@@ -22,8 +22,8 @@ const MIN_CAPACITY: usize = 8;
 
 impl<T: Copy + Default> ConnTable<T> {
     /// Creates a table with this many slots, for callers that want a lower load factor.
-    pub fn with_capacity(places: usize) -> ConnTable<T> {
-        ConnTable { slots: vec![(VACANT, T::default()); places], len: 0 }
+    pub fn with_capacity(capacity: usize) -> ConnTable<T> {
+        ConnTable { slots: vec![(VACANT, T::default()); capacity], len: 0 }
     }
     /// The value stored for a connection.
     #[inline]
@@ -109,11 +109,11 @@ impl<T: Copy + Default> ConnTable<T> {
     /// Closes the gap left by a removal, shifting back later entries that probed past it.
     #[inline]
     fn close_gap(&mut self, mut gap: usize) {
-        let all = self.slots.len();
+        let capacity = self.slots.len();
         let mut at = self.next(gap);
         while self.slots[at].0 != VACANT {
-            let behind = |from: usize| if from <= at { at - from } else { at + all - from };
-            if behind(gap) <= behind(self.home_slot(self.slots[at].0)) {
+            let distance_from = |from: usize| if from <= at { at - from } else { at + capacity - from };
+            if distance_from(gap) <= distance_from(self.home_slot(self.slots[at].0)) {
                 self.slots[gap] = self.slots[at];
                 gap = at;
             }

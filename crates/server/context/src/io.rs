@@ -38,7 +38,7 @@ pub enum Input {
     Cron,
     /// A connection this node opened is up; `local` is its own address on it.
     Connected { conn: ConnId, local: SocketAddr },
-    /// A connection this node opened was refused or timed out; `why` is the system's error text.
+    /// A connection this node opened was refused or timed out; `reason` is the system's error text.
     ConnectFailed { conn: ConnId, reason: &'static str },
     /// A connection from `peer` was accepted on the client or bus port, at address `local`.
     Accepted { conn: ConnId, port: Port, peer: SocketAddr, local: SocketAddr },
@@ -79,7 +79,7 @@ pub enum Effect {
 
 /// A node's output: effects, events and log lines, each in order.
 ///
-/// Start with `Outbox::default()` and reuse it, draining `effects`, `facts` and `log.lines` after
+/// Start with `Outbox::default()` and reuse it, draining `effects`, `events` and `log.lines` after
 /// each step. Nodes that talk to each other must share `cards` and `next_connection`, most simply
 /// by using the same outbox.
 #[derive(Clone, Debug, Default)]
@@ -96,7 +96,7 @@ pub struct Outbox {
     /// The number of `fsync` calls that precede the effects, for simulating disk latency. The
     /// caller resets it.
     pub disk_syncs: u32,
-    /// Whether the node's availability to clients may have changed, even if `facts` is empty. The
+    /// Whether the node's availability to clients may have changed, even if `events` is empty. The
     /// caller resets it.
     pub availability_changed: bool,
     /// The interned node IDs and addresses that bus packets refer to by number.
@@ -109,9 +109,9 @@ impl Outbox {
     /// Whether the outbox holds nothing, or only a single bus packet, as after most event loop iterations.
     #[inline(always)]
     pub fn is_routine(&self) -> bool {
-        let is_news =
+        let has_updates =
             self.availability_changed | !self.events.is_empty() | !self.log.lines.is_empty();
-        !is_news
+        !has_updates
             && self.disk_syncs == 0
             && matches!(self.effects[..], [] | [Effect::SendBus { .. }])
     }
@@ -149,9 +149,9 @@ impl Outbox {
     pub fn close(&mut self, conn: ConnId) {
         self.effects.push(Effect::Close { conn });
     }
-    /// Records a fact and writes the log line that Redis has for it, if any.
-    pub fn record_event(&mut self, fact: ServerEvent) {
-        log_event(&mut self.log, &fact);
-        self.events.push(fact);
+    /// Records an event and writes the log line that Redis has for it, if any.
+    pub fn record_event(&mut self, event: ServerEvent) {
+        log_event(&mut self.log, &event);
+        self.events.push(event);
     }
 }

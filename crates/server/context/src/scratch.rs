@@ -35,15 +35,15 @@ pub struct IncludedPeers<'a> {
 }
 
 impl IncludedPeers<'_> {
-    /// Reborrows the set, limited to the first `places` peer indices.
+    /// Reborrows the set, limited to the first `row_count` peer indices.
     #[inline]
-    pub fn of(&mut self, places: usize) -> IncludedPeers<'_> {
-        IncludedPeers { packet: self.packet, included_in: &mut self.included_in[..places] }
+    pub fn of(&mut self, row_count: usize) -> IncludedPeers<'_> {
+        IncludedPeers { packet: self.packet, included_in: &mut self.included_in[..row_count] }
     }
-    /// Adds the peer with index `place` to the set. Returns false if it was already included.
+    /// Adds the peer at `index` to the set. Returns false if it was already included.
     #[inline]
-    pub fn insert(&mut self, place: usize) -> bool {
-        std::mem::replace(&mut self.included_in[place], self.packet) != self.packet
+    pub fn insert(&mut self, index: usize) -> bool {
+        std::mem::replace(&mut self.included_in[index], self.packet) != self.packet
     }
 }
 
@@ -60,13 +60,13 @@ impl fmt::Debug for Scratch {
 }
 
 impl Scratch {
-    /// Starts a gossip section for a node with `places` peer rows. Returns an empty set of included peers and a buffer
+    /// Starts a gossip section for `row_count` peer rows. Returns an empty set of included peers and a buffer
     /// for random draws.
     #[inline]
-    pub fn sample(&mut self, places: usize) -> (IncludedPeers<'_>, &mut [u16]) {
+    pub fn sample(&mut self, row_count: usize) -> (IncludedPeers<'_>, &mut [u16]) {
         self.packet = self.packet.wrapping_add(1);
-        if self.included_in.len() < places || self.packet == 0 {
-            (self.included_in, self.drawn, self.packet) = (vec![0; places], vec![0; places], 1);
+        if self.included_in.len() < row_count || self.packet == 0 {
+            (self.included_in, self.drawn, self.packet) = (vec![0; row_count], vec![0; row_count], 1);
         }
         (IncludedPeers { packet: self.packet, included_in: &mut self.included_in }, &mut self.drawn)
     }

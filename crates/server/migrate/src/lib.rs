@@ -148,10 +148,10 @@ impl Migrations {
 
     fn send_keys(
         &mut self,
-        selected: Option<i64>,
+        selected_db: Option<i64>,
         cx: &mut StepContext<'_, &Keyspace>,
     ) -> Option<Migrated> {
-        let (now, cluster) = (cx.now, cx.config.cluster_enabled);
+        let (now, is_cluster) = (cx.now, cx.config.cluster_enabled);
         let migration = self.running.as_mut()?;
         let request = &migration.request;
         let mut send = |words: Argv| cx.out.send_client(migration.conn, ClientData::Request(words));
@@ -159,14 +159,14 @@ impl Migrations {
             send(Argv::new(std::iter::once(Bytes::from("AUTH")).chain(request.auth.clone())));
             migration.expected.push_back(Expected::Auth);
         }
-        if selected != Some(request.db) {
+        if selected_db != Some(request.db) {
             send(Argv::new([Bytes::from("SELECT"), Bytes::from(request.db.to_string())]));
             migration.expected.push_back(Expected::Select);
         }
         for key in &request.keys {
             let Some(entry) = cx.others.get(key) else { continue };
             let ttl = entry.expires.map_or(0, |at| at.saturating_sub(now.unix_ms()).max(1));
-            let name = if cluster { "RESTORE-ASKING" } else { "RESTORE" };
+            let name = if is_cluster { "RESTORE-ASKING" } else { "RESTORE" };
             let ttl = Bytes::from(ttl.to_string());
             let mut words = vec![
                 Bytes::from(name),
@@ -226,11 +226,11 @@ impl Migrations {
 
     /// Closes cached connections that have been idle for too long.
     pub fn cron(&mut self, now: Time, out: &mut Outbox) {
-        let old =
+        let is_idle =
             |cached: &Cached| CACHED_FOR_S < now.unix_s().saturating_sub(cached.used.unix_s());
         let cached = &self.cached;
         let targets: Vec<_> =
-            cached.iter().filter(|(_, cached)| old(cached)).map(|(at, _)| *at).collect();
+            cached.iter().filter(|(_, cached)| is_idle(cached)).map(|(at, _)| *at).collect();
         for target in targets {
             self.drop_cached_connection(target, None, out);
         }

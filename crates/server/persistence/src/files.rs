@@ -33,7 +33,7 @@ pub(super) struct Children {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Child {
     Save,
-    /// An AOF rewrite. `before` is whether AOF files already existed; `restarts` is whether commands go to a temporary
+    /// An AOF rewrite. `had_aof`: AOF files already existed. `is_restart`: commands go to a temporary
     /// file meanwhile.
     Rewrite {
         pid: u32,
@@ -178,7 +178,7 @@ impl Persistence {
         cx.out.log.write(Notice, "DB saved on disk");
     }
 
-    /// Rewrites the AOF in a child process. `restarts` is true if the AOF was off until this rewrite.
+    /// Rewrites the AOF in a child process. `is_restart` is true if the AOF was off until this rewrite.
     pub fn rewrite_aof(&mut self, is_restart: bool, cx: &mut DiskContext<'_>) {
         let had_aof = self.aof.generation != 0;
         let next = AofFiles {
@@ -251,20 +251,20 @@ impl Persistence {
         }
     }
 
-    fn log_rewrite_done(&self, pid: u32, before: bool, restarts: bool, cx: &mut DiskContext<'_>) {
+    fn log_rewrite_done(&self, pid: u32, had_aof: bool, is_restart: bool, cx: &mut DiskContext<'_>) {
         let (name, files) = (self.aof_name(cx), self.aof);
         let log = &mut cx.out.log;
         log.write(Notice, "Background AOF rewrite terminated with success");
         let (from, to) = (temp_aof_name(pid), files.base(&name));
-        let renamed = |kind, from: &str, to: &str| {
+        let rename_message = |kind, from: &str, to: &str| {
             format!("Successfully renamed the temporary AOF {kind} file {from} into {to}")
         };
-        log.write(Notice, renamed("base", &from, &to));
-        if restarts {
-            log.write(Notice, renamed("incr", TEMP_INCR_FILE, &files.incr(&name)));
+        log.write(Notice, rename_message("base", &from, &to));
+        if is_restart {
+            log.write(Notice, rename_message("incr", TEMP_INCR_FILE, &files.incr(&name)));
         }
         let old = AofFiles { generation: files.generation - 1, ..files };
-        for file in [old.incr(&name), old.base(&name)].iter().filter(|_| before) {
+        for file in [old.incr(&name), old.base(&name)].iter().filter(|_| had_aof) {
             log.write(Notice, format!("Removing the history file {file} in the background"));
         }
         log.write(Notice, "Background AOF rewrite finished successfully");

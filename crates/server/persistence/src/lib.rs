@@ -44,8 +44,8 @@ pub struct InMemory<'a> {
 }
 
 impl InMemory<'_> {
-    fn to_saved(self, made: Time, format: RdbFormat) -> SavedSnapshot {
-        SavedSnapshot::new(Snapshot::new(made, self.keys, *self.history)).with_format(format)
+    fn to_saved(self, created_at: Time, format: RdbFormat) -> SavedSnapshot {
+        SavedSnapshot::new(Snapshot::new(created_at, self.keys, *self.history)).with_format(format)
     }
 }
 
@@ -91,8 +91,8 @@ pub struct Persistence {
 
 impl Persistence {
     /// Shifts the end of loading when the clock is set, so that loading still takes the same time.
-    pub fn shift_deadlines(&mut self, moved: impl Fn(Time) -> Time) {
-        self.loading_until = self.loading_until.map(moved);
+    pub fn shift_deadlines(&mut self, shift: impl Fn(Time) -> Time) {
+        self.loading_until = self.loading_until.map(shift);
     }
     /// Creates the state of a process that starts with this disk. Nothing is loaded yet.
     pub fn boot(now: Time, disk: &Disk) -> Persistence {
@@ -158,8 +158,8 @@ impl Persistence {
     fn snapshot_is_due(&self, cx: &DiskContext<'_>) -> Option<(u64, u64)> {
         let age_s = cx.now.unix_s().saturating_sub(self.saved_at.unix_s());
         let changes = self.changes;
-        let due = |&&(seconds, least): &&(u64, u64)| least <= changes && seconds < age_s;
-        cx.config.save.iter().find(due).copied()
+        let is_due = |&&(seconds, min_changes): &&(u64, u64)| min_changes <= changes && seconds < age_s;
+        cx.config.save.iter().find(is_due).copied()
     }
 
     /// Writes `dump.rdb`.

@@ -72,14 +72,14 @@ impl Persistence {
             }
             DiskKind::Rdb => read_dump(cx.now, file, is_replica, cx.out),
         };
-        let (all, kept) = (snapshot.keyspace.len() as u64, restored.keyspace.len() as u64);
+        let (total_keys, loaded_keys) = (snapshot.keyspace.len() as u64, restored.keyspace.len() as u64);
         self.count_loaded(
-            if from == DiskKind::Aof { self.aof.base_keys } else { kept },
-            all - kept,
+            if from == DiskKind::Aof { self.aof.base_keys } else { loaded_keys },
+            total_keys - loaded_keys,
         );
-        let window = transfer_time(&restored.keyspace);
-        if window != Millis(0) {
-            self.loading_until = Some(cx.now + window);
+        let load_time = transfer_time(&restored.keyspace);
+        if load_time != Millis(0) {
+            self.loading_until = Some(cx.now + load_time);
         }
         cx.out.record_event(ServerEvent::Loaded { keys: restored.keyspace.len() as u32, from });
         restored
@@ -97,7 +97,7 @@ fn read_dump(now: Time, file: &SavedSnapshot, is_replica: bool, out: &mut Outbox
         let key = key.clone();
         keyspace.remove(&key);
     }
-    let (all, kept) = (snapshot.keyspace.len() as u64, keyspace.len() as u64);
+    let (total_keys, loaded_keys) = (snapshot.keyspace.len() as u64, keyspace.len() as u64);
     log_rdb_header(
         &mut out.log,
         file.format(),
@@ -105,7 +105,7 @@ fn read_dump(now: Time, file: &SavedSnapshot, is_replica: bool, out: &mut Outbox
         snapshot.created_at,
         used_memory(snapshot.keyspace.approximate_bytes()),
     );
-    log_keys_loaded(&mut out.log, kept, all - kept);
+    log_keys_loaded(&mut out.log, loaded_keys, total_keys - loaded_keys);
     out.log.write(Notice, "DB loaded from disk: 0.000 seconds");
     if is_replica {
         out.log.write(Notice, CACHED_MYSELF);

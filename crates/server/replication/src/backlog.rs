@@ -85,33 +85,33 @@ impl Backlog {
     }
 
     /// Allocates blocks for a command piece by piece, as Redis copies its header and arguments separately.
-    fn allocate_blocks(&mut self, command: &Argv, size: u64) {
+    fn allocate_blocks(&mut self, command: &Argv, backlog_size: u64) {
         let mut at = self.end + 1;
-        let mut piece = |bytes: u64| {
+        let mut add_piece = |bytes: u64| {
             at += bytes;
-            self.allocate_piece(at, bytes, size);
+            self.allocate_piece(at, bytes, backlog_size);
         };
-        let zoom = command.iter().map(|word| word.len() as u64);
-        let words: u64 = zoom.clone().map(bulk_len).sum();
-        piece(command.encoded_len() - words);
-        for len in zoom {
-            piece(bulk_len(len) - len - 2);
-            piece(len);
-            piece(2);
+        let arg_lens = command.iter().map(|word| word.len() as u64);
+        let args_bytes: u64 = arg_lens.clone().map(bulk_len).sum();
+        add_piece(command.encoded_len() - args_bytes);
+        for len in arg_lens {
+            add_piece(bulk_len(len) - len - 2);
+            add_piece(len);
+            add_piece(2);
         }
     }
 
     /// Allocates blocks until they cover a piece of `bytes` bytes that ends just before offset `end`.
     fn allocate_piece(&mut self, end: u64, bytes: u64, size: u64) {
         loop {
-            let laid = self.blocks.back().map_or(end - bytes, |block| block.first + block.size);
-            if end <= laid {
+            let next_offset = self.blocks.back().map_or(end - bytes, |block| block.first + block.size);
+            if end <= next_offset {
                 return;
             }
-            let left = end - laid;
-            let wanted = left.max(CHUNK).min((size / 16).max(CHUNK));
+            let missing_bytes = end - next_offset;
+            let wanted = missing_bytes.max(CHUNK).min((size / 16).max(CHUNK));
             let size = size_class(wanted + BLOCK_HEADER) - BLOCK_HEADER;
-            self.blocks.push_back(Block { first: laid, size });
+            self.blocks.push_back(Block { first: next_offset, size });
         }
     }
 

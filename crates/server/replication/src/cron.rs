@@ -16,7 +16,7 @@ impl Replication {
     /// The replica's tasks: connects to the master if there is no link, or acknowledges its offset.
     pub fn replica_cron(&mut self, cx: &mut SyncContext<'_>) {
         if matches!(self.upstream.as_ref().map(|up| &up.link), Some(MasterLink::Waiting)) {
-            // No fact is recorded, because the retries may go on for hours.
+            // No event is recorded, because the retries may go on for hours.
             self.open_link(ConnectReason::First, cx);
         }
         self.acknowledge(cx.out);
@@ -42,11 +42,11 @@ impl Replication {
     /// Whether the master has been silent for longer than `repl-timeout`. Logs the timeout if so.
     pub fn master_timed_out(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(up) = &self.upstream else { return false };
-        let silent = up.link.last_activity().is_some_and(|heard| self.has_timed_out(heard, cx));
-        if silent {
+        let is_silent = up.link.last_activity().is_some_and(|last_activity_at| self.has_timed_out(last_activity_at, cx));
+        if is_silent {
             cx.out.log.write(Warning, timeout_message(&up.link));
         }
-        silent
+        is_silent
     }
 
     /// Whether it is time to write a `PING` to the replication stream.
@@ -89,9 +89,9 @@ impl Replication {
     /// resynchronization.
     fn free_unused_backlog(&mut self, cx: &mut SyncContext<'_>) {
         let limit = cx.config.repl_backlog_ttl;
-        let alone = cx.now.unix_s().saturating_sub(self.no_replicas_since.unix_s());
-        let unused = self.upstream.is_none() && self.replicas.is_empty();
-        if limit != 0 && unused && self.backlog.is_some() && limit < alone {
+        let unused_for_s = cx.now.unix_s().saturating_sub(self.no_replicas_since.unix_s());
+        let is_unused = self.upstream.is_none() && self.replicas.is_empty();
+        if limit != 0 && is_unused && self.backlog.is_some() && limit < unused_for_s {
             self.history.renew(cx.rng);
             self.backlog = None;
             cx.out.log.write(

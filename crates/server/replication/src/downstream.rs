@@ -118,11 +118,11 @@ impl Replication {
 
     /// In Redis: `refreshGoodSlavesCount`.
     pub(super) fn count_good_replicas(&mut self, now: Time, max_lag_s: u64) {
-        let good = |replica: &&Replica| {
+        let is_good = |replica: &&Replica| {
             replica.is_online()
                 && now.unix_s().saturating_sub(replica.acked_at.unix_s()) <= max_lag_s
         };
-        self.good_replicas = self.replicas.iter().filter(good).count() as u32;
+        self.good_replicas = self.replicas.iter().filter(is_good).count() as u32;
     }
 
     /// Handles the exit of the child once its time is up: its replicas go online. In Redis: `checkChildrenDone`, for a
@@ -157,10 +157,10 @@ impl Replication {
         let (replid, offset) = (self.history.id, self.history.offset);
         for replica in &mut self.replicas {
             if let ReplicaState::AwaitingFork { .. } = replica.state {
-                let begin = ReplData::FullResync { replid, offset };
-                cx.out.send_client(replica.conn, ClientData::Stream(begin));
-                let all = ReplData::Dataset(dataset.clone());
-                cx.out.send_client(replica.conn, ClientData::Stream(all));
+                let announcement = ReplData::FullResync { replid, offset };
+                cx.out.send_client(replica.conn, ClientData::Stream(announcement));
+                let payload = ReplData::Dataset(dataset.clone());
+                cx.out.send_client(replica.conn, ClientData::Stream(payload));
                 replica.state = ReplicaState::Receiving;
                 replica.sent = offset;
                 self.stats.output_bytes += keyspace.approximate_bytes();
@@ -233,10 +233,10 @@ fn log_fork_started(pid: u32, diskless: bool, on_channel: &[String], out: &mut O
 }
 
 /// Logs the exit of that child, and the replicas that it served.
-fn log_fork_done(fork: Fork, fed: &[Replica], out: &mut Outbox) {
+fn log_fork_done(fork: Fork, replicas: &[Replica], out: &mut Outbox) {
     let Fork { pid, diskless, .. } = fork;
-    let fed = fed.iter().filter(|replica| replica.state == ReplicaState::Receiving);
-    let names: Vec<String> = fed.map(Replica::name).collect();
+    let replicas = replicas.iter().filter(|replica| replica.state == ReplicaState::Receiving);
+    let names: Vec<String> = replicas.map(Replica::name).collect();
     if !diskless {
         let child = LogWriter::Child(pid);
         out.log.write_as(child, Notice, "DB saved on disk");
@@ -244,10 +244,10 @@ fn log_fork_done(fork: Fork, fed: &[Replica], out: &mut Outbox) {
         return out.log.write(Notice, "Background saving terminated with success");
     }
     log_fork_cow(&mut out.log, pid, "RDB");
-    let up = names.len();
+    let count = names.len();
     out.log.write(
         Warning,
-        format_args!("Diskless rdb transfer, done reading from pipe, {up} replicas still up."),
+        format_args!("Diskless rdb transfer, done reading from pipe, {count} replicas still up."),
     );
     out.log.write(Notice, "Background RDB transfer terminated with success");
     for name in names {

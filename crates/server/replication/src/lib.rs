@@ -47,7 +47,7 @@ pub type SyncContext<'a> = StepContext<'a, ReplicationIo>;
 
 /// The data that replication exchanges with the other subsystems during a step.
 pub struct ReplicationIo {
-    /// Input: the cluster node ID of this node's master, for use in facts.
+    /// Input: the cluster node ID of this node's master, for use in server events.
     pub master: NodeId,
     /// Output: the replica connections that replication closed, whose client state must be removed too.
     pub dropped: Vec<ConnId>,
@@ -84,7 +84,7 @@ pub struct Replication {
     selected: bool,
     /// The number of replication cron runs, one a second.
     cron_runs: u64,
-    /// The offset at the last cron run, and the value of `seconds` when it was first seen.
+    /// The offset at the last cron run, and the value of `cron_runs` when it was first seen.
     idle_since: (u64, u64),
     /// Whether a `WAIT` blocked in this event loop iteration, so that the replicas must be asked for an ACK.
     acks_wanted: bool,

@@ -26,15 +26,15 @@ impl Replication {
     }
 
     /// Logs that a connection to the master is being opened.
-    pub(super) fn log_connecting(&self, how: ConnectReason, out: &mut Outbox) {
+    pub(super) fn log_connecting(&self, reason: ConnectReason, out: &mut Outbox) {
         let Some(master) = self.master() else { return };
         let (ip, port) = (master.host(), master.port());
-        let (verb, why) = match how {
+        let (verb, suffix) = match reason {
             ConnectReason::First => ("Connecting", ""),
             ConnectReason::Reconnect => ("Reconnecting", ""),
             ConnectReason::AfterFailure => ("Reconnecting", " after failure"),
         };
-        out.log.write(Notice, format_args!("{verb} to MASTER {ip}:{port}{why}"));
+        out.log.write(Notice, format_args!("{verb} to MASTER {ip}:{port}{suffix}"));
         out.log.write(Notice, "MASTER <-> REPLICA sync started");
     }
 
@@ -66,14 +66,14 @@ impl Replication {
     ) {
         let (id, wanted) = asked;
         let history = &self.history;
-        let (mine, second) =
+        let (my_id, previous_id) =
             (history.id, history.previous.map_or(ReplId::ZERO, |former| former.id));
         let refused = "Partial resynchronization not accepted:";
-        let own_id = id == mine.to_string();
+        let is_my_id = id == my_id.to_string();
         let log = &mut out.log;
         if id == "?" {
             log.write(Notice, format_args!("Full resync requested by replica {name}"));
-        } else if own_id || (id == second.to_string() && why == FullSyncReason::NotInBacklog) {
+        } else if is_my_id || (id == previous_id.to_string() && why == FullSyncReason::NotInBacklog) {
             log.write(
                 Notice,
                 format_args!("Unable to partial resync with replica {name} for lack of backlog (Replica request was: {wanted})."),
@@ -84,7 +84,7 @@ impl Replication {
                     format_args!("Warning: replica {name} tried to PSYNC with an offset that is greater than the master replication offset."),
                 );
             }
-        } else if let Some(former) = history.previous.filter(|_| id == second.to_string()) {
+        } else if let Some(former) = history.previous.filter(|_| id == previous_id.to_string()) {
             log.write(
                 Notice,
                 format_args!("{refused} Requested offset for second ID was {wanted}, but I can reply up to {}", former.until),
@@ -92,7 +92,7 @@ impl Replication {
         } else {
             log.write(
                 Notice,
-                format_args!("{refused} Replication ID mismatch (Replica asked for '{id}', my replication IDs are '{mine}' and '{second}')"),
+                format_args!("{refused} Replication ID mismatch (Replica asked for '{id}', my replication IDs are '{my_id}' and '{previous_id}')"),
             );
         }
     }
@@ -101,8 +101,8 @@ impl Replication {
     pub fn log_lagging_replicas(&self, cx: &mut SyncContext<'_>) {
         let replicas = &self.replicas;
         let offset = self.history.offset;
-        let late = |replica: &&Replica| replica.acked != offset;
-        for replica in replicas.iter().filter(late) {
+        let lagging = |replica: &&Replica| replica.acked != offset;
+        for replica in replicas.iter().filter(lagging) {
             let lag = match replica.state {
                 ReplicaState::Streaming => {
                     cx.now.unix_s().saturating_sub(replica.acked_at.unix_s())
@@ -117,9 +117,9 @@ impl Replication {
             );
         }
         if !replicas.is_empty() {
-            let (all, late) = (replicas.len(), replicas.iter().filter(late).count());
-            let in_sync = all - late;
-            let text = format!("{in_sync} of {all} replicas are in sync when shutting down.");
+            let (total, lagging) = (replicas.len(), replicas.iter().filter(lagging).count());
+            let in_sync = total - lagging;
+            let text = format!("{in_sync} of {total} replicas are in sync when shutting down.");
             cx.out.log.write(Notice, text);
         }
     }

@@ -121,7 +121,7 @@ impl Replication {
             return Err(not_an_integer());
         };
         let replica = self.new_replica(cx.now, conn, peer, wanted);
-        let asks_for_a_part = id.as_ref() != b"?";
+        let wants_partial = id.as_ref() != b"?";
         let name = replica.name();
         cx.out.log.write(Notice, format_args!("Replica {name} asks for synchronization"));
         match self.check_partial_resync(id, wanted) {
@@ -132,7 +132,7 @@ impl Replication {
             Err(why) => {
                 let id = String::from_utf8_lossy(id).into_owned();
                 self.log_full_sync_reason(&name, (&id, wanted), why, cx.out);
-                self.syncs.refused += u64::from(asks_for_a_part);
+                self.syncs.refused += u64::from(wants_partial);
                 Ok(self.queue_full_resync(replica, why, cx))
             }
         }
@@ -151,10 +151,10 @@ impl Replication {
         wanted: u64,
     ) -> Replica {
         let announced = self.announced.remove(&conn).unwrap_or_default();
-        let seen = || peer.map_or_else(String::new, |peer| peer.ip().to_string());
+        let remote_address = || peer.map_or_else(String::new, |peer| peer.ip().to_string());
         Replica {
             conn,
-            address: announced.address.unwrap_or_else(seen),
+            address: announced.address.unwrap_or_else(remote_address),
             port: announced.port,
             state: ReplicaState::AwaitingFork { since: now },
             sent: wanted.saturating_sub(1),

@@ -57,11 +57,11 @@ impl Replication {
     }
 
     fn info_upstream(&self, now: Time, up: &Upstream, text: &mut String) {
-        let ago = |then: Time| now.unix_s().saturating_sub(then.unix_s());
+        let seconds_since = |then: Time| now.unix_s().saturating_sub(then.unix_s());
         line(text, "master_host", up.master.host());
         line(text, "master_port", up.master.port());
         let (status, last_io) = match up.link {
-            MasterLink::Connected { last_received, .. } => ("up", ago(last_received).to_string()),
+            MasterLink::Connected { last_received, .. } => ("up", seconds_since(last_received).to_string()),
             _ => ("down", "-1".to_owned()),
         };
         line(text, "master_link_status", status);
@@ -75,10 +75,10 @@ impl Replication {
         line(text, "slave_read_repl_offset", offset);
         line(text, "slave_repl_offset", offset);
         if let MasterLink::Transfer { last_received, transfer, .. } = &up.link {
-            info_transfer(transfer, ago(*last_received), text);
+            info_transfer(transfer, seconds_since(*last_received), text);
         }
         if !matches!(up.link, MasterLink::Connected { .. }) {
-            let since = up.down_since.map_or("-1".to_owned(), |since| ago(since).to_string());
+            let since = up.down_since.map_or("-1".to_owned(), |since| seconds_since(since).to_string());
             line(text, "master_link_down_since_seconds", since);
         }
     }
@@ -93,9 +93,9 @@ impl Replication {
         line(text, "second_repl_offset", until);
         line(text, "repl_backlog_active", u8::from(self.backlog.is_some()));
         line(text, "repl_backlog_size", backlog_size);
-        let (first, held) = self.backlog.as_ref().map_or((0, 0), |b| (b.first(), b.len()));
+        let (first, backlog_len) = self.backlog.as_ref().map_or((0, 0), |b| (b.first(), b.len()));
         line(text, "repl_backlog_first_byte_offset", first);
-        line(text, "repl_backlog_histlen", held);
+        line(text, "repl_backlog_histlen", backlog_len);
     }
 }
 

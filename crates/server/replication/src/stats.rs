@@ -58,9 +58,9 @@ impl Replication {
 
     /// The memory of the stream's blocks: the backlog's share, and what replicas hold beyond it.
     pub fn buffer_bytes(&self, backlog_size: u64) -> [u64; 2] {
-        let all = self.backlog.as_ref().map_or(0, |backlog| backlog.held_from(0).1);
-        let beyond = if self.replicas.is_empty() { 0 } else { all.saturating_sub(backlog_size) };
-        [all - beyond, beyond]
+        let total = self.backlog.as_ref().map_or(0, |backlog| backlog.held_from(0).1);
+        let beyond = if self.replicas.is_empty() { 0 } else { total.saturating_sub(backlog_size) };
+        [total - beyond, beyond]
     }
 
     /// Whether a child process is writing a dataset for replicas.

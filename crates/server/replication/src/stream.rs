@@ -30,12 +30,12 @@ impl Replication {
         if grew {
             backlog.trim(keep_bytes, needed);
         }
-        let mut burdened = Vec::new();
+        let mut grown_outputs = Vec::new();
         for replica in self.replicas.iter_mut().filter(|replica| replica.holds_backlog()) {
             replica.has_backlog_ref = true;
-            burdened.extend(grew.then_some(replica.conn));
+            grown_outputs.extend(grew.then_some(replica.conn));
         }
-        burdened
+        grown_outputs
     }
 
     /// Whether `SELECT 0` must precede the next write. Marks it as sent, so it returns true only once.
@@ -61,11 +61,11 @@ impl Replication {
 
     /// Trims the backlog, unless nothing has changed since the last trim, as in most event loop iterations.
     fn trim_backlog(&mut self, keep_bytes: u64) {
-        let asked = (keep_bytes, self.first_needed(), self.history.offset);
-        if self.trimmed != Some(asked) {
-            self.trimmed = Some(asked);
+        let trim_inputs = (keep_bytes, self.first_needed(), self.history.offset);
+        if self.trimmed != Some(trim_inputs) {
+            self.trimmed = Some(trim_inputs);
             if let Some(backlog) = &mut self.backlog {
-                backlog.trim(keep_bytes, asked.1);
+                backlog.trim(keep_bytes, trim_inputs.1);
             }
         }
     }
@@ -76,8 +76,8 @@ impl Replication {
         let end = self.history.offset;
         let mut sends = Vec::new();
         for replica in &mut self.replicas {
-            let takes = replica.state == ReplicaState::Streaming && replica.unsent == 0;
-            if takes && replica.sent < end {
+            let is_ready = replica.state == ReplicaState::Streaming && replica.unsent == 0;
+            if is_ready && replica.sent < end {
                 let conn = replica.conn;
                 self.stats.output_bytes += end - replica.sent;
                 let data = replica.next_chunks(backlog, end).map(ClientData::Stream);
@@ -97,7 +97,7 @@ impl Replica {
     /// The stream data to send now: in one piece, or in pieces of about 64 KiB if the last write was incomplete.
     fn next_chunks(&mut self, backlog: &Backlog, end: u64) -> impl Iterator<Item = ReplData> {
         const PIECE: u64 = 64 * 1024;
-        let largest =
+        let max_bytes =
             if std::mem::take(&mut self.last_write_incomplete) { PIECE } else { u64::MAX };
         let mut pieces = Vec::new();
         let mut commands = Vec::new();
@@ -105,7 +105,7 @@ impl Replica {
         for command in backlog.after(self.sent) {
             bytes += command.encoded_len();
             commands.push(command.clone());
-            if largest <= bytes {
+            if max_bytes <= bytes {
                 pieces.push(ReplData::Commands { commands: std::mem::take(&mut commands), bytes });
                 (self.sent, bytes) = (self.sent + bytes, 0);
             }

@@ -45,13 +45,13 @@ impl Replication {
     }
 
     /// Shifts the end of a transfer or load when the clock is set, so that it still takes the same time.
-    pub fn shift_deadlines(&mut self, moved: impl Fn(Time) -> Time) {
+    pub fn shift_deadlines(&mut self, shift: impl Fn(Time) -> Time) {
         if let Some(Upstream { link: MasterLink::Transfer { transfer, .. }, .. }) =
             &mut self.upstream
         {
             match transfer {
                 Transfer::Receiving { until, .. } | Transfer::Loading { until, .. } => {
-                    *until = moved(*until);
+                    *until = shift(*until);
                 }
                 Transfer::Announced { .. } => {}
             }
@@ -85,8 +85,8 @@ impl Replication {
             let Some(file) = SavedSnapshot::from_dataset(dataset) else { return };
             let format = RdbFormat::of_sync(file.format().writer, cx.config.profile());
             let (snapshot, file) = (file.shared(), file.with_format(format));
-            let least = if format.is_readable_by(cx.config) { Millis(0) } else { REFUSED_TRANSFER };
-            let until = cx.now + transfer_time(&snapshot.keyspace).max(least);
+            let min_time = if format.is_readable_by(cx.config) { Millis(0) } else { REFUSED_TRANSFER };
+            let until = cx.now + transfer_time(&snapshot.keyspace).max(min_time);
             self.stats.input_bytes += snapshot.keyspace.approximate_bytes();
             log_receiving(&snapshot, to_memory, cached, cx.out);
             *transfer = Transfer::Receiving { id, offset, file, until };

@@ -23,15 +23,15 @@ pub enum FromMaster {
 }
 
 impl Replication {
-    /// Opens the connection to the master and records `Fact::SyncStarted`.
-    pub(super) fn connect_to_master(&mut self, how: ConnectReason, cx: &mut SyncContext<'_>) {
-        self.open_link(how, cx);
+    /// Opens the connection to the master and records `ServerEvent::SyncStarted`.
+    pub(super) fn connect_to_master(&mut self, reason: ConnectReason, cx: &mut SyncContext<'_>) {
+        self.open_link(reason, cx);
         cx.out.record_event(ServerEvent::SyncStarted { master: cx.others.master });
     }
 
     /// Opens the connection. In Redis: `connectWithMaster`.
-    pub(super) fn open_link(&mut self, how: ConnectReason, cx: &mut SyncContext<'_>) {
-        self.log_connecting(how, cx.out);
+    pub(super) fn open_link(&mut self, reason: ConnectReason, cx: &mut SyncContext<'_>) {
+        self.log_connecting(reason, cx.out);
         let Some(up) = &mut self.upstream else { return };
         self.stats.count_attempt();
         let conn = cx.out.connect(up.master, Port::Client);
@@ -124,16 +124,16 @@ impl Replication {
     fn handle_handshake_reply(&mut self, conn: ConnId, reply: &Reply, cx: &mut SyncContext<'_>) {
         let Some(up) = &self.upstream else { return };
         let MasterLink::Handshake { step, .. } = up.link else { return };
-        let refused = reply.as_error();
-        self.log_handshake_reply(step, refused, cx.out);
+        let error = reply.as_error();
+        self.log_handshake_reply(step, error, cx.out);
         match step {
-            HandshakeStep::Ping if refused.is_some_and(|text| !is_auth_error(text)) => {
+            HandshakeStep::Ping if error.is_some_and(|text| !is_auth_error(text)) => {
                 self.abort_handshake(cx.out)
             }
             HandshakeStep::Ping if cx.config.masterauth.is_some() => {
                 self.send_handshake_step(conn, HandshakeStep::Auth, cx)
             }
-            HandshakeStep::Auth | HandshakeStep::Psync if refused.is_some() => {
+            HandshakeStep::Auth | HandshakeStep::Psync if error.is_some() => {
                 self.abort_handshake(cx.out)
             }
             HandshakeStep::Ping | HandshakeStep::Auth => {
@@ -166,9 +166,9 @@ impl Replication {
     }
 
     /// Logs a handshake reply. In Redis: the errors of `syncWithMaster`, `slaveTryPartialResynchronization`.
-    fn log_handshake_reply(&self, asked: HandshakeStep, refused: Option<&str>, out: &mut Outbox) {
+    fn log_handshake_reply(&self, step: HandshakeStep, error: Option<&str>, out: &mut Outbox) {
         let log = &mut out.log;
-        match (asked, refused) {
+        match (step, error) {
             (HandshakeStep::Ping, Some(text)) if !is_auth_error(text) => {
                 log.write(Warning, format_args!("Error reply to PING from master: '-{text}'"));
             }
@@ -193,16 +193,16 @@ impl Replication {
     fn send_handshake_step(
         &mut self,
         conn: ConnId,
-        asked: HandshakeStep,
+        step: HandshakeStep,
         cx: &mut SyncContext<'_>,
     ) {
-        if asked == HandshakeStep::Psync {
+        if step == HandshakeStep::Psync {
             self.log_psync_attempt(cx.out);
         }
-        for question in self.handshake_commands(asked, cx) {
-            cx.out.send_client(conn, ClientData::Request(question));
+        for command in self.handshake_commands(step, cx) {
+            cx.out.send_client(conn, ClientData::Request(command));
         }
-        self.await_reply(cx.now, conn, asked);
+        self.await_reply(cx.now, conn, step);
     }
 
     fn await_reply(&mut self, now: Time, conn: ConnId, step: HandshakeStep) {
@@ -211,8 +211,8 @@ impl Replication {
         }
     }
 
-    fn handshake_commands(&self, asked: HandshakeStep, cx: &SyncContext<'_>) -> Vec<Argv> {
-        match asked {
+    fn handshake_commands(&self, step: HandshakeStep, cx: &SyncContext<'_>) -> Vec<Argv> {
+        match step {
             HandshakeStep::Ping => vec![Argv::from("PING")],
             HandshakeStep::Auth => {
                 let password = cx.config.masterauth.clone().unwrap_or_default();
@@ -230,10 +230,10 @@ impl Replication {
                     let words = ["REPLCONF", "ip-address", address];
                     words.map(|word| Bytes::copy_from_slice(word.as_bytes()))
                 };
-                let mut questions = vec![Argv::from(port.as_str())];
-                questions.extend(address.map(|address| Argv::new(words(address))));
-                questions.push(Argv::from("REPLCONF capa eof capa psync2"));
-                questions
+                let mut commands = vec![Argv::from(port.as_str())];
+                commands.extend(address.map(|address| Argv::new(words(address))));
+                commands.push(Argv::from("REPLCONF capa eof capa psync2"));
+                commands
             }
             HandshakeStep::Psync => vec![self.psync_request()],
         }
@@ -294,5 +294,5 @@ impl Replication {
 }
 
 fn is_auth_error(text: &str) -> bool {
-    ["NOAUTH", "NOPERM", "ERR operation not permitted"].iter().any(|way| text.starts_with(way))
+    ["NOAUTH", "NOPERM", "ERR operation not permitted"].iter().any(|prefix| text.starts_with(prefix))
 }

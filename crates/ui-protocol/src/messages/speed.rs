@@ -70,8 +70,8 @@ impl PlaybackSpeed {
         }
     }
     /// Parses the stored form. An unknown speed gives Auto.
-    pub fn from_stored(kept: &str) -> PlaybackSpeed {
-        PlaybackSpeed::all().find(|speed| speed.to_stored() == kept).unwrap_or_default()
+    pub fn from_stored(stored: &str) -> PlaybackSpeed {
+        PlaybackSpeed::all().find(|speed| speed.to_stored() == stored).unwrap_or_default()
     }
 }
 

@@ -11,7 +11,7 @@ pub enum Question {
     Line(String, Time),
     /// What the selected node's `CLUSTER NODES` says of the node with this name.
     Peer(String),
-    /// The remark with this text below a reply that ended at this moment.
+    /// The tip with this text below a reply that ended at this moment.
     Tip(String, Time),
 }
 

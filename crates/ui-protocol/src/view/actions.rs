@@ -1,6 +1,6 @@
-//! The buttons for actions on a node, and the advice shown when the cluster needs manual repair.
+//! Recognises the keyboard shortcuts for actions on a node.
 
 /// Whether a key is one of the shortcuts for nodes.
 pub fn is_node_shortcut(key: &str) -> bool {
-    ["K", "P", "R", "I"].iter().any(|own| own.eq_ignore_ascii_case(key))
+    ["K", "P", "R", "I"].iter().any(|shortcut| shortcut.eq_ignore_ascii_case(key))
 }

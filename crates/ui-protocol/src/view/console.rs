@@ -122,7 +122,7 @@ pub struct PromptView {
     pub is_searching: bool,
     /// The last typed line, and the end of its output.
     pub last_output: Vec<ConsoleLine>,
-    /// Whether there is more output than `answer` shows.
+    /// Whether there is more output than `last_output` shows.
     pub has_more_output: bool,
     /// A one-click suggestion for how to continue.
     pub suggestion: Option<PromptSuggestion>,

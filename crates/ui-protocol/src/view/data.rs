@@ -349,28 +349,28 @@ impl DataRing {
 
     /// The columns that have received new keys since `before`.
     pub fn grown_columns(&self, before: &DataRing) -> Vec<&Column> {
-        let existing = |column: &Column| column.keys.served + column.keys.unavailable;
-        let sum = |ring: &DataRing| ring.columns.iter().map(existing).sum::<u64>();
+        let key_count = |column: &Column| column.keys.served + column.keys.unavailable;
+        let sum = |ring: &DataRing| ring.columns.iter().map(key_count).sum::<u64>();
         if sum(self) <= sum(before) {
             return Vec::new();
         }
-        let has_grown = |now: &&Column| {
-            let same =
-                before.columns.iter().find(|it| (it.first, it.last) == (now.first, now.last));
-            same.map_or(0, existing) < existing(now)
+        let has_grown = |current: &&Column| {
+            let old_column =
+                before.columns.iter().find(|it| (it.first, it.last) == (current.first, current.last));
+            old_column.map_or(0, key_count) < key_count(current)
         };
         self.columns.iter().filter(has_grown).collect()
     }
 
     /// The transfers that have carried keys since `before`.
     pub fn used_transfers(&self, before: &DataRing) -> Vec<&Transfer> {
-        let is_used = |now: &&Transfer| match before
+        let is_used = |current: &&Transfer| match before
             .transfers
             .iter()
-            .find(|it| (it.from, it.to) == (now.from, now.to))
+            .find(|it| (it.from, it.to) == (current.from, current.to))
         {
-            Some(then) => then.count < now.count,
-            None => now.is_migration,
+            Some(previous) => previous.count < current.count,
+            None => current.is_migration,
         };
         self.transfers.iter().filter(is_used).collect()
     }

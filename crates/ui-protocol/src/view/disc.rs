@@ -62,12 +62,12 @@ pub enum DiscMark {
 impl Disc {
     /// The radius including all marks around the disc, in pixels.
     pub fn outer_radius(&self) -> f64 {
-        let around = |mark: &DiscMark| match mark {
+        let mark_margin = |mark: &DiscMark| match mark {
             DiscMark::Vote(..) | DiscMark::BehindPartition | DiscMark::DropTarget(_) => 11.0,
             DiscMark::Pfail | DiscMark::Progress(_) => 8.0,
             DiscMark::Fail { .. } | DiscMark::Frozen | DiscMark::SecondRing => 1.0,
         };
         let selected = if self.selected { 14.0 } else { 2.0 };
-        self.radius + self.marks.iter().map(around).fold(selected, f64::max)
+        self.radius + self.marks.iter().map(mark_margin).fold(selected, f64::max)
     }
 }

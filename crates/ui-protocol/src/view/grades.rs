@@ -50,18 +50,18 @@ impl GradeRow {
         let GradeRow {
             name,
             result,
-            actions: way,
+            actions: actions_text,
             hints,
             time,
             predicted,
-            first_mistake: wrong,
+            first_mistake: mistake,
             notes,
             ..
         } = self;
         let hints =
             if self.outcome == GradeOutcome::Refused { String::new() } else { hints.to_string() };
-        let own = [name, result, way, &hints, time, predicted, wrong, &notes.join(" ")];
-        own.map(String::clone)
+        let columns = [name, result, actions_text, &hints, time, predicted, mistake, &notes.join(" ")];
+        columns.map(String::clone)
     }
 }
 

@@ -28,13 +28,13 @@ pub fn crowded_slots(total: u32, count: impl Fn(Slot, Slot) -> u32) -> Vec<Slot>
     const MIN_PERCENT: u32 = 5;
     // The engine's key census sums blocks of this many slots.
     const BLOCK: u16 = 64;
-    let least = MIN_KEYS.max((total * MIN_PERCENT).div_ceil(100));
+    let min_keys = MIN_KEYS.max((total * MIN_PERCENT).div_ceil(100));
     let blocks = (0..Slot::COUNT)
         .step_by(BLOCK.into())
         .filter_map(|it| Slot::new(it).zip(Slot::new(it + BLOCK - 1)));
-    let full = blocks.filter(|(first, last)| least <= count(*first, *last));
-    let slots = full.flat_map(|(first, last)| first.number()..=last.number()).filter_map(Slot::new);
-    slots.filter(|slot| least <= count(*slot, *slot)).collect()
+    let crowded_blocks = blocks.filter(|(first, last)| min_keys <= count(*first, *last));
+    let slots = crowded_blocks.flat_map(|(first, last)| first.number()..=last.number()).filter_map(Slot::new);
+    slots.filter(|slot| min_keys <= count(*slot, *slot)).collect()
 }
 
 /// The angle of the column for an inclusive range of slots, in degrees.
@@ -90,15 +90,15 @@ impl KeyArea {
     /// master's ranges. Stacks keep their angle when slots change owner. Bars divide each range evenly, because a narrow
     /// last column would look like a lack of keys.
     pub fn edges(&self, ranges: &[(u16, u32)], are_stacks: bool) -> Vec<u16> {
-        let (columns, all) = (if self.is_small { 60 } else { 96 }, u32::from(Slot::COUNT));
+        let (columns, slot_count) = (if self.is_small { 60 } else { 96 }, u32::from(Slot::COUNT));
         let divide = |first: u16, len: u32| {
-            let parts = ((len * columns + all / 2) / all).max(1);
+            let parts = ((len * columns + slot_count / 2) / slot_count).max(1);
             (0..parts).map(move |part| first + (part * len / parts) as u16)
         };
         let mut edges: Vec<u16> = if !(1..=MAX_RANGES).contains(&ranges.len()) {
-            divide(0, all).collect()
+            divide(0, slot_count).collect()
         } else if are_stacks {
-            divide(0, all).chain(ranges.iter().map(|range| range.0)).collect()
+            divide(0, slot_count).chain(ranges.iter().map(|range| range.0)).collect()
         } else {
             ranges.iter().flat_map(|&(first, len)| divide(first, len)).collect()
         };
@@ -108,9 +108,9 @@ impl KeyArea {
         edges
     }
 
-    /// The dot size for `total` keys, of which the fullest column has `most`. `None` if they need bars.
-    pub fn stacks(&self, total: u32, most: u32) -> Option<Stacks> {
-        let room = self.outer * DEPTH / f64::from(most);
+    /// The dot size for `total` keys, of which the fullest column has `fullest`. `None` if they need bars.
+    pub fn stacks(&self, total: u32, fullest: u32) -> Option<Stacks> {
+        let room = self.outer * DEPTH / f64::from(fullest);
         let (scale, pitch) = match total {
             0..=MAX_NAMED => (KeyScale::Named, 12.0),
             _ => (KeyScale::Stacks, (self.outer * 0.047).clamp(6.0, 12.0)),
@@ -123,10 +123,10 @@ impl KeyArea {
         })
     }
 
-    /// The bar scale when the fullest column has `most` keys. The scale ends at the next round number.
-    pub fn bars(&self, most: u32) -> Bars {
-        let unit = 10_u32.pow(most.ilog10());
-        let max_keys = most.next_multiple_of(if most < 3 * unit { unit.div_ceil(2) } else { unit });
+    /// The bar scale when the fullest column has `fullest` keys. The scale ends at the next round number.
+    pub fn bars(&self, fullest: u32) -> Bars {
+        let unit = 10_u32.pow(fullest.ilog10());
+        let max_keys = fullest.next_multiple_of(if fullest < 3 * unit { unit.div_ceil(2) } else { unit });
         let depth = self.outer * DEPTH * 0.85;
         Bars { max_keys, inner: self.outer - depth, per_key: depth / f64::from(max_keys) }
     }

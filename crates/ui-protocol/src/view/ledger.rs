@@ -58,15 +58,15 @@ struct Claim(String, String, String, String, ClaimStatus);
 /// because few users need it.
 pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
     let claims: Vec<Claim> = serde_json::from_str(data).expect("a test reads the same file");
-    let choice = |status: Option<ClaimStatus>| {
+    let state_filter = |status: Option<ClaimStatus>| {
         let count =
             claims.iter().filter(|claim| status.is_none_or(|status| status == claim.4)).count();
         let name = word(lang, status.map_or("ledger-all", ClaimStatus::id));
         StateFilter { status, text: format!("{name} {count}"), chosen: filter.state == status }
     };
-    let states = [None].into_iter().chain(ClaimStatus::ALL.map(Some)).map(choice).collect();
+    let states = [None].into_iter().chain(ClaimStatus::ALL.map(Some)).map(state_filter).collect();
     let mut areas: Vec<ClaimArea> = Vec::new();
-    let mut shown = 0;
+    let mut shown_count = 0;
     for claim in claims.iter().filter(|claim| matches_filter(claim, filter)) {
         let Claim(area, description, source, test, state) = claim;
         let row = ClaimRow {
@@ -75,7 +75,7 @@ pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
             test: test.clone(),
             state: (word(lang, state.id()), state.class()),
         };
-        shown += 1;
+        shown_count += 1;
         match areas.last_mut().filter(|last| last.name == *area) {
             Some(last) => last.rows.push(row),
             None => areas.push(ClaimArea { name: area.clone(), rows: vec![row] }),
@@ -83,7 +83,7 @@ pub fn draw(data: &str, lang: Lang, filter: &LedgerFilter) -> Ledger {
     }
     Ledger {
         states,
-        count_text: text(lang, "ledger-shown", &[("count", Arg::Count(shown))]),
+        count_text: text(lang, "ledger-shown", &[("count", Arg::Count(shown_count))]),
         areas,
     }
 }

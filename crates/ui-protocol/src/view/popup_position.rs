@@ -19,47 +19,47 @@ const GAP: f64 = 8.0;
 impl ScreenRect {
     /// How much of `other` it covers, in square pixels.
     fn overlap_area(&self, other: &ScreenRect) -> f64 {
-        let common = |a: f64, a_size: f64, b: f64, b_size: f64| {
+        let overlap = |a: f64, a_size: f64, b: f64, b_size: f64| {
             ((a + a_size).min(b + b_size) - a.max(b)).max(0.0)
         };
-        common(self.left, self.width, other.left, other.width)
-            * common(self.top, self.height, other.top, other.height)
+        overlap(self.left, self.width, other.left, other.width)
+            * overlap(self.top, self.height, other.top, other.height)
     }
 }
 
 /// The position for a card of this size. Below the word is preferred, then above or beside it, whichever covers the
-/// least of the rectangles in `seen`.
+/// least of the rectangles in `keep_visible`.
 pub fn popup_position(
     word: ScreenRect,
     card: (f64, f64),
     window: (f64, f64),
-    seen: &[ScreenRect],
+    keep_visible: &[ScreenRect],
 ) -> ScreenRect {
     let (width, height) = card;
     let (below, above) = (word.top + word.height + GAP, word.top - height - GAP);
     let (right, left) = (word.left + word.width + GAP, word.left - width - GAP);
-    let (end, up) = (word.left + word.width - width, word.top + word.height - height);
-    let places = [
+    let (right_aligned, bottom_aligned) = (word.left + word.width - width, word.top + word.height - height);
+    let candidates = [
         (word.left, below),
-        (end, below),
+        (right_aligned, below),
         (word.left, above),
-        (end, above),
+        (right_aligned, above),
         (right, word.top),
         (left, word.top),
-        (right, up),
-        (left, up),
+        (right, bottom_aligned),
+        (left, bottom_aligned),
     ];
-    let inside = |at: f64, size: f64, of: f64| at.min(of - size - GAP).max(GAP);
+    let clamp_to_window = |at: f64, size: f64, window_size: f64| at.min(window_size - size - GAP).max(GAP);
     let cost = |area: &ScreenRect| {
-        let covered: f64 = seen.iter().map(|thing| area.overlap_area(thing)).sum();
+        let covered: f64 = keep_visible.iter().map(|rect| area.overlap_area(rect)).sum();
         // Covering the word itself costs more than anything else.
         area.overlap_area(&word) * 1e6 + covered
     };
-    places
+    candidates
         .into_iter()
         .map(|(left, top)| ScreenRect {
-            left: inside(left, width, window.0),
-            top: inside(top, height, window.1),
+            left: clamp_to_window(left, width, window.0),
+            top: clamp_to_window(top, height, window.1),
             width,
             height,
         })

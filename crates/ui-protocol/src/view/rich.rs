@@ -81,15 +81,15 @@ impl Rich {
     pub fn of(text: &str) -> Rich {
         let mut rich = Rich::default();
         let mut rest = text;
-        let mut known: Vec<&str> = Vec::new();
+        let mut marked_ids: Vec<&str> = Vec::new();
         let is_letter = |c: char| c.is_ascii_alphanumeric() || c == '_';
         while let Some(start) = rest.find(is_letter) {
             let word = &rest[start..];
             let word = &word[..word.find(|c| !is_letter(c)).unwrap_or(word.len())];
             let end = start + word.len();
-            match of_protocol(word).filter(|id| !known.contains(id)) {
+            match of_protocol(word).filter(|id| !marked_ids.contains(id)) {
                 Some(id) => {
-                    known.push(id);
+                    marked_ids.push(id);
                     rich.plain(&rest[..start]);
                     rich.0.push(RichPiece::Term { id, text: word.to_owned() });
                 }
@@ -116,8 +116,8 @@ impl Rich {
         let Some((nth, at)) = found else { return self };
         let RichPiece::Text(text) = self.0.remove(nth) else { return self };
         let (before, rest) = text.split_at(at);
-        let more = rest[name.len()..].find(|c: char| !c.is_ascii_lowercase());
-        let (word, after) = rest.split_at(more.map_or(rest.len(), |more| name.len() + more));
+        let suffix_len = rest[name.len()..].find(|c: char| !c.is_ascii_lowercase());
+        let (word, after) = rest.split_at(suffix_len.map_or(rest.len(), |suffix_len| name.len() + suffix_len));
         let plain = |text: &str| (!text.is_empty()).then(|| RichPiece::Text(text.to_owned()));
         let term = RichPiece::Term { id, text: word.to_owned() };
         self.0.splice(nth..nth, [plain(before), Some(term), plain(after)].into_iter().flatten());
@@ -134,6 +134,7 @@ impl Rich {
         self.0.iter().map(text).collect()
     }
 
+    /// Appends plain text, joining it to the last piece if that is plain too.
     fn plain(&mut self, text: &str) {
         if text.is_empty() {
             return;
@@ -146,18 +147,20 @@ impl Rich {
     }
 }
 
-/// Restores the markup characters that `HIDDEN` replaced.
+/// Restores the markup characters that `ESCAPED_MARKUP` replaced.
 fn unescape_markup(text: &str) -> String {
     ESCAPED_MARKUP.iter().fold(text.to_owned(), |text, &(c, hidden)| {
         text.replace(hidden, c.encode_utf8(&mut [0; 4]))
     })
 }
 
+/// Parses a code span at the start of `from`, and returns it with the text after it.
 fn code(from: &str) -> Option<(RichPiece, &str)> {
     let (text, after) = from.strip_prefix('`')?.split_once('`')?;
     Some((RichPiece::Code(unescape_markup(text)), after))
 }
 
+/// Parses a link to a known term at the start of `from`, and returns it with the text after it.
 fn term(from: &str) -> Option<(RichPiece, &str)> {
     let (text, after) = from.strip_prefix('[')?.split_once("](")?;
     let (id, after) = after.split_once(')')?;

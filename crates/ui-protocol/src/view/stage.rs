@@ -89,18 +89,18 @@ impl Stage {
         /// The touch tolerance around a key and the band's edge, in pixels.
         const NEAR: f64 = 10.0;
         let ring = &self.ring;
-        let off = at.distance(ring.center) - ring.radius;
-        let covered = self.discs.iter().any(|disc| disc.at.distance(at) < disc.radius + 2.0);
-        if ring.band_width / 2.0 + NEAR < off.abs() || covered {
+        let radial_offset = at.distance(ring.center) - ring.radius;
+        let is_covered = self.discs.iter().any(|disc| disc.at.distance(at) < disc.radius + 2.0);
+        if ring.band_width / 2.0 + NEAR < radial_offset.abs() || is_covered {
             return None;
         }
         let degrees = (at.x - ring.center.x).atan2(ring.center.y - at.y).to_degrees();
-        let away = |slot: u16| {
-            let point = ring.center.polar(angle_of(slot), ring.radius + off);
+        let distance_to = |slot: u16| {
+            let point = ring.center.polar(angle_of(slot), ring.radius + radial_offset);
             point.distance(at)
         };
-        let keys = self.keys.iter().filter(|key| away(key.slot) < NEAR);
-        let key = keys.min_by(|a, b| away(a.slot).total_cmp(&away(b.slot)));
+        let keys = self.keys.iter().filter(|key| distance_to(key.slot) < NEAR);
+        let key = keys.min_by(|a, b| distance_to(a.slot).total_cmp(&distance_to(b.slot)));
         let slot = (degrees.rem_euclid(360.0) / angle_of(1)) as u16;
         Some(match key {
             Some(key) => SlotHandle { slot: key.slot, key: Some(key.name.clone()) },

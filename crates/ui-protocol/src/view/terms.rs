@@ -117,19 +117,19 @@ pub fn find(id: &str) -> Option<&'static Term> {
 
 /// The id of the term for which Redis prints this word.
 pub fn of_protocol(printed: &str) -> Option<&'static str> {
-    let mut aria_label = TERMS.iter().filter(|term| !term.protocol.is_empty());
-    aria_label.find(|term| term.protocol == printed).map(|term| term.id)
+    let mut protocol_terms = TERMS.iter().filter(|term| !term.protocol.is_empty());
+    protocol_terms.find(|term| term.protocol == printed).map(|term| term.id)
 }
 
 /// The terms in which every word of `wanted` occurs; all of them if there is none.
 pub fn search(lang: Lang, wanted: &str) -> Vec<&'static Term> {
     let wanted = wanted.to_lowercase();
-    let has = |term: &&Term| {
+    let is_match = |term: &&Term| {
         let text =
             format!("{} {} {}", term.id, term.name(lang), term.definition(lang)).to_lowercase();
         wanted.split_whitespace().all(|word| text.contains(word))
     };
-    TERMS.iter().filter(has).collect()
+    TERMS.iter().filter(is_match).collect()
 }
 
 /// The number of search results, as text.

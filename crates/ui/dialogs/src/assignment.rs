@@ -28,10 +28,10 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     let AssignmentDialogProps { title, list, scorm, lang } = props;
     let dispatch = use_dispatch();
     let (next, hand_in, close) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let first = list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
+    let first_unfinished = list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
     let is_hosted = scorm.is_hosted;
-    let otherwise = if list.can_hand_in && !is_hosted { &hand_in } else { &close };
-    use_focus(if first.is_some() { &next } else { otherwise });
+    let fallback_focus = if list.can_hand_in && !is_hosted { &hand_in } else { &close };
+    use_focus(if first_unfinished.is_some() { &next } else { fallback_focus });
     let say = |id: &str| word(*lang, id);
     let note = say(hosted_note(scorm).unwrap_or("assignment-note"));
     html! {
@@ -43,12 +43,12 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
                         <button class="btn bare" onclick={send(AssignmentMessage::ChangeName, &dispatch)}>{ say("assignment-change-name") }</button>
                     }
                 </p>
-                { exercises(&list.exercises, first.map(|nth| (nth, &next)), &dispatch) }
+                { exercises(&list.exercises, first_unfinished.map(|nth| (nth, &next)), &dispatch) }
                 { warnings(&list.warnings) }
                 <p class="sec">{ note }</p>
                 <p class="row-of">
                     if list.can_hand_in {
-                        <button class={classes!("btn", if is_hosted { Some("bare") } else { first.is_none().then_some("pri") })} ref={hand_in}
+                        <button class={classes!("btn", if is_hosted { Some("bare") } else { first_unfinished.is_none().then_some("pri") })} ref={hand_in}
                             onclick={send(AssignmentMessage::HandIn, &dispatch)}>{ say("hand-in") }</button>
                     }
                     if !is_hosted {

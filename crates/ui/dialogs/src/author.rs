@@ -89,20 +89,20 @@ fn send(dispatch: &Callback<Message>, msg: AuthorMessage) -> Callback<MouseEvent
 fn check(
     nth: usize,
     is_last: bool,
-    (own, description): &(DraftCheck, String),
+    (draft, description): &(DraftCheck, String),
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
     let word = |id: &str| word(lang, id);
-    let kind = if own.is_invariant { "lesson-stay" } else { "lesson-must" };
-    let change = |make: fn(usize, String) -> AuthorMessage| {
-        dispatch.reform(move |event: InputEvent| Message::Author(make(nth, input::value(&event))))
+    let kind = if draft.is_invariant { "lesson-stay" } else { "lesson-must" };
+    let on_change = |to_message: fn(usize, String) -> AuthorMessage| {
+        dispatch.reform(move |event: InputEvent| Message::Author(to_message(nth, input::value(&event))))
     };
     html! {
         <li key={nth}>
             <small>{ word(kind) }</small>
-            <input class="field" id={is_last.then_some("last-check")} value={own.description.clone()} oninput={change(AuthorMessage::SetDescription)} aria-label={word("author-says")} placeholder={word("author-says")} />
-            <input class="field mono" value={own.condition.clone()} oninput={change(AuthorMessage::SetCondition)} aria-label={word("author-asks")} placeholder={EXAMPLE}
+            <input class="field" id={is_last.then_some("last-check")} value={draft.description.clone()} oninput={on_change(AuthorMessage::SetDescription)} aria-label={word("author-says")} placeholder={word("author-says")} />
+            <input class="field mono" value={draft.condition.clone()} oninput={on_change(AuthorMessage::SetCondition)} aria-label={word("author-asks")} placeholder={EXAMPLE}
                 spellcheck="false" autocapitalize="off" autocomplete="off" />
             <small role="status">{ description }</small>
             <button class="ib" aria-label={word("author-drop")} onclick={send(dispatch, AuthorMessage::RemoveCheck(nth))}><IconView icon={Icon::Trash} /></button>

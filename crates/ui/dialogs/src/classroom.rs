@@ -63,22 +63,22 @@ pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
     let ClassroomDialogProps { classroom, classes, lang, .. } = props;
     let dispatch = use_dispatch();
     let tab = classroom.tab;
-    let (first, panel) = (use_node_ref(), use_node_ref());
-    use_focus(&first);
+    let (open_tab_ref, panel) = (use_node_ref(), use_node_ref());
+    use_focus(&open_tab_ref);
     use_refocus_on_change(&panel, true, tab);
-    let copied = use_copy_status();
+    let copy_status = use_copy_status();
     let label = TABS.iter().find(|it| it.0 == tab).map(|it| it.1);
     let manual = (tab == TeacherTab::Grade).then_some(ManualPage::Grades);
     html! {
         <DialogFrame name="desk" title={word(*lang, "classroom-open")} {manual} lang={*lang}>
-            { tabs(tab, &first, *lang, &dispatch) }
+            { tabs(tab, &open_tab_ref, *lang, &dispatch) }
             <div id="teacher-panel" ref={panel} role="tabpanel" aria-labelledby={label} tabindex="-1">
                 <p role="status" class="desk-notice">{ classroom.exercise_notice.as_deref().unwrap_or_default() }</p>
                 if let Some(description) = &classroom.removal_notice {
                     { gradebook::restore("classroom-restore", description, send(&dispatch, ClassroomMessage::Restore), *lang) }
                 }
                 if tab == TeacherTab::Teach { <teach::TeachTab view={classes} lang={*lang} /> }
-                if tab == TeacherTab::HandOut { { hand_out::section(props, &copied, &dispatch) } }
+                if tab == TeacherTab::HandOut { { hand_out::section(props, &copy_status, &dispatch) } }
                 if tab == TeacherTab::Grade { { grade::section(props, &dispatch) } }
                 if tab != TeacherTab::Grade { <Downloads lang={*lang} /> }
             </div>
@@ -86,9 +86,9 @@ pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
     }
 }
 
-/// Renders the tab list. The open tab is the only tab stop and gets the node ref `first`; the arrow keys open the
+/// Renders the tab list. The open tab is the only tab stop and gets `open_tab_ref`; the arrow keys open the
 /// others.
-fn tabs(open: TeacherTab, first: &NodeRef, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn tabs(open: TeacherTab, open_tab_ref: &NodeRef, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let button = |(index, (tab, id, label)): (usize, (TeacherTab, &'static str, &str))| {
         let on_open = dispatch.reform(Message::TeacherTab);
         let onclick = on_open.reform(move |_| tab);
@@ -99,7 +99,7 @@ fn tabs(open: TeacherTab, first: &NodeRef, lang: Lang, dispatch: &Callback<Messa
             }
         };
         let (node, tabindex) =
-            if tab == open { (first.clone(), "0") } else { (NodeRef::default(), "-1") };
+            if tab == open { (open_tab_ref.clone(), "0") } else { (NodeRef::default(), "-1") };
         html! {
             <button {id} ref={node} role="tab" aria-selected={(tab == open).to_string()} aria-controls="teacher-panel"
                 {tabindex} {onclick} {onkeydown}>{ word(lang, label) }</button>
@@ -112,8 +112,8 @@ fn collapsible(title: String, content: Html) -> Html {
     html! { <details class="desk-more"><summary>{ title }</summary><div>{ content }</div></details> }
 }
 
-fn send(dispatch: &Callback<Message>, step: ClassroomMessage) -> Callback<MouseEvent> {
-    dispatch.reform(move |_: MouseEvent| Message::Classroom(step.clone()))
+fn send(dispatch: &Callback<Message>, msg: ClassroomMessage) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| Message::Classroom(msg.clone()))
 }
 
 /// Once a user has chosen an option, a browser ignores its `selected` attribute; the key makes a new element instead.

@@ -55,10 +55,10 @@ pub fn Ledger(LedgerProps { lang, filter }: &LedgerProps) -> Html {
 }
 
 fn chip(choice: &StateFilter, dispatch: &Callback<Message>) -> Html {
-    let which = choice.status;
+    let claim_status = choice.status;
     html! {
         <button aria-pressed={choice.chosen.to_string()}
-            onclick={dispatch.reform(move |_| Message::Page(PageMessage::FilterLedger(which)))}>{ &choice.text }</button>
+            onclick={dispatch.reform(move |_| Message::Page(PageMessage::FilterLedger(claim_status)))}>{ &choice.text }</button>
     }
 }
 

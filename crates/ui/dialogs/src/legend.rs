@@ -101,24 +101,24 @@ fn lines() -> Vec<(&'static str, Html)> {
 }
 
 fn packets() -> Vec<(&'static str, Html)> {
-    let one = |glyph| html! { <GlyphView {glyph} /> };
+    let glyph_view = |glyph| html! { <GlyphView {glyph} /> };
     vec![
         (
             "legend-gossip",
             html! {
                 <>
-                    <g transform="translate(-6 0)">{ one(Glyph::Ping) }</g>
-                    <g transform="translate(6 0)">{ one(Glyph::Pong) }</g>
+                    <g transform="translate(-6 0)">{ glyph_view(Glyph::Ping) }</g>
+                    <g transform="translate(6 0)">{ glyph_view(Glyph::Pong) }</g>
                 </>
             },
         ),
-        ("legend-meet", one(Glyph::Meet)),
-        ("legend-says-fail", one(Glyph::Fail)),
-        ("legend-request", one(Glyph::AuthRequest)),
-        ("legend-vote", one(Glyph::AuthAck)),
-        ("legend-update", one(Glyph::Update)),
-        ("legend-command", one(Glyph::Request)),
-        ("legend-reply", one(Glyph::Reply)),
-        ("legend-stream", one(Glyph::Stream)),
+        ("legend-meet", glyph_view(Glyph::Meet)),
+        ("legend-says-fail", glyph_view(Glyph::Fail)),
+        ("legend-request", glyph_view(Glyph::AuthRequest)),
+        ("legend-vote", glyph_view(Glyph::AuthAck)),
+        ("legend-update", glyph_view(Glyph::Update)),
+        ("legend-command", glyph_view(Glyph::Request)),
+        ("legend-reply", glyph_view(Glyph::Reply)),
+        ("legend-stream", glyph_view(Glyph::Stream)),
     ]
 }

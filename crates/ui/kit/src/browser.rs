@@ -47,19 +47,19 @@ fn session_storage() -> Option<Storage> {
 /// Reads Slotlab's stored values, and the URL and date that the session starts from.
 pub fn load_browser_state() -> BrowserState {
     let (lab, article) = (transfer::lab(), Article::read(&transfer::query_parameters()));
-    let mut stored = read_entries(local_storage());
+    let mut local_entries = read_entries(local_storage());
     // The address's language counts as chosen for this visit, and is not stored.
-    stored.extend(
+    local_entries.extend(
         transfer::language()
             .filter(|_| article.is_none())
             .map(|it| ("lang".into(), it.tag().into())),
     );
-    let mut noted = read_entries(session_storage());
-    noted.extend(saved_lab().map(|it| (EmbedWork::SAVED_KEY.into(), it)));
-    noted.extend(resumed_lab().map(|it| (EmbedWork::RESUMED_KEY.into(), it)));
+    let mut session_entries = read_entries(session_storage());
+    session_entries.extend(saved_lab().map(|it| (EmbedWork::SAVED_KEY.into(), it)));
+    session_entries.extend(resumed_lab().map(|it| (EmbedWork::RESUMED_KEY.into(), it)));
     BrowserState {
-        local_storage: stored,
-        session_storage: noted,
+        local_storage: local_entries,
+        session_storage: session_entries,
         lab,
         link: transfer::link().filter(|_| lab.is_none() || article.is_some()),
         article,
@@ -71,11 +71,11 @@ pub fn load_browser_state() -> BrowserState {
 fn read_entries(storage: Option<Storage>) -> BTreeMap<String, String> {
     let Some(storage) = storage else { return BTreeMap::new() };
     let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
-    let ours = keys.filter_map(|key| {
+    let entries = keys.filter_map(|key| {
         let value = storage.get_item(&key).ok()??;
         Some((key.strip_prefix(KEY_PREFIX)?.to_owned(), value))
     });
-    ours.gather()
+    entries.gather()
 }
 
 /// `localStorage`.
@@ -95,7 +95,7 @@ impl StorageBackend for LocalStorage {
 
 /// Carries out a storage effect. Returns a message if that failed, or if the session asked for a confirmation.
 pub fn store(effect: Effect) -> Option<Message> {
-    let done = match &effect {
+    let succeeded = match &effect {
         Effect::SetPreference { key, value } => set_or_remove(local_storage(), key, Some(value)),
         Effect::RemovePreference(key) => set_or_remove(local_storage(), key, None),
         Effect::SetTabValue { key, value } => {
@@ -107,10 +107,10 @@ pub fn store(effect: Effect) -> Option<Message> {
         _ => true,
     };
     match effect {
-        Effect::Store(write) if done => {
+        Effect::Store(write) if succeeded => {
             write.confirm.then_some(Message::Storage(StorageMessage::Saved(write.key)))
         }
-        effect => (!done).then(|| {
+        effect => (!succeeded).then(|| {
             Message::Browser(BrowserMessage::SaveFailed {
                 effect,
                 is_full: local_storage().is_some(),
@@ -145,14 +145,14 @@ pub fn scroll_panels_to_top() {
 /// The message for a change that another window made to `localStorage`.
 pub fn storage_event_message(event: &StorageEvent) -> Option<Message> {
     let key = event.key()?.strip_prefix(KEY_PREFIX)?.to_owned();
-    let here = event.storage_area().is_some_and(|area| Some(area) == local_storage());
-    here.then(|| Message::Browser(BrowserMessage::StorageChanged { key, value: event.new_value() }))
+    let is_local = event.storage_area().is_some_and(|area| Some(area) == local_storage());
+    is_local.then(|| Message::Browser(BrowserMessage::StorageChanged { key, value: event.new_value() }))
 }
 
 /// Whether the page is in a frame that does not have the focus. It must then not move the focus or scroll the article.
 pub fn is_unfocused_frame() -> bool {
-    let framed = window().is_some_and(|window| window.top().ok().flatten() != Some(window));
-    framed && document().is_some_and(|document| document.has_focus() == Ok(false))
+    let is_framed = window().is_some_and(|window| window.top().ok().flatten() != Some(window));
+    is_framed && document().is_some_and(|document| document.has_focus() == Ok(false))
 }
 
 /// Whether the page is hidden.
@@ -172,11 +172,11 @@ fn set_or_remove(storage: Option<Storage>, key: &str, value: Option<&str>) -> bo
 }
 
 /// The page's initial state. Language and theme are the user's stored choices, or else the browser's preferences.
-pub fn initial_page(kept: &BrowserState) -> Page {
+pub fn initial_page(browser_state: &BrowserState) -> Page {
     let language = || window().and_then(|window| window.navigator().language());
-    let lang = kept.local_storage.get("lang").cloned().or_else(language);
+    let lang = browser_state.local_storage.get("lang").cloned().or_else(language);
     let lang = lang.map(|tag| Lang::of_tag(&tag)).unwrap_or_default();
-    let theme = match kept.local_storage.get("theme").map(String::as_str) {
+    let theme = match browser_state.local_storage.get("theme").map(String::as_str) {
         Some("light") => Theme::Light,
         Some("dark") => Theme::Dark,
         _ if matches_media("(prefers-color-scheme: light)") => Theme::Light,
@@ -190,9 +190,9 @@ pub fn initial_page(kept: &BrowserState) -> Page {
         address: transfer::address(),
         ..Page::default()
     };
-    let height = kept.local_storage.get(HEIGHT).and_then(|height| height.parse().ok());
+    let height = browser_state.local_storage.get(HEIGHT).and_then(|height| height.parse().ok());
     let page = Page { console_height: height.unwrap_or(page.console_height), ..page };
-    match &kept.article {
+    match &browser_state.article {
         Some(article) => article.apply_to_page(page),
         None => page,
     }
@@ -201,13 +201,13 @@ pub fn initial_page(kept: &BrowserState) -> Page {
 /// Whether the page is not in a frame and has a precise pointer, so that no on-screen keyboard would cover it.
 pub fn is_desktop() -> bool {
     let Some(window) = window() else { return false };
-    let framed = window.top().ok().flatten().is_none_or(|top| top != window);
-    !framed && matches_media("(pointer: fine)")
+    let is_framed = window.top().ok().flatten().is_none_or(|top| top != window);
+    !is_framed && matches_media("(pointer: fine)")
 }
 
 /// Whether a media query holds.
-pub fn matches_media(what: &str) -> bool {
-    let query = window().and_then(|window| window.match_media(what).ok()?);
+pub fn matches_media(query_text: &str) -> bool {
+    let query = window().and_then(|window| window.match_media(query_text).ok()?);
     query.is_some_and(|query| query.matches())
 }
 
@@ -241,8 +241,8 @@ pub fn point_on(element: &NodeRef, width: f64, x: i32, y: i32) -> Point {
     let Some(element) = element.cast::<Element>() else { return Point::default() };
     let frame = element.get_bounding_client_rect();
     let scale = if 0.0 < frame.width() { width / frame.width() } else { 1.0 };
-    let own = |at: i32, from: f64| (f64::from(at) - from) * scale;
-    Point { x: own(x, frame.left()), y: own(y, frame.top()) }
+    let to_local = |at: i32, from: f64| (f64::from(at) - from) * scale;
+    Point { x: to_local(x, frame.left()), y: to_local(y, frame.top()) }
 }
 
 /// The wall clock in microseconds.
@@ -260,13 +260,13 @@ pub fn node_in_focus() -> Option<String> {
 pub fn focus_node(name: &str) {
     let Some(document) = document() else { return };
     let active = document.active_element();
-    let idle = active.is_none_or(|active| {
+    let is_focus_free = active.is_none_or(|active| {
         active.tag_name() == "BODY" || active.closest(".menu").is_ok_and(|menu| menu.is_some())
     });
     let Ok(nodes) = document.query_selector_all("[data-node]") else { return };
     let all = (0..nodes.length()).filter_map(|nth| nodes.item(nth)?.dyn_into::<Element>().ok());
-    let named = |node: &Element| node.get_attribute("data-node").as_deref() == Some(name);
-    if let Some(node) = all.into_iter().find(named).filter(|_| idle) {
+    let has_name = |node: &Element| node.get_attribute("data-node").as_deref() == Some(name);
+    if let Some(node) = all.into_iter().find(has_name).filter(|_| is_focus_free) {
         // An SVG element is not an `HtmlElement`, but has the same `focus` method.
         let _ = node.unchecked_into::<HtmlElement>().focus();
     }
@@ -300,9 +300,9 @@ fn reveal_element(id: &str, at_top: bool) {
 
 fn is_focus_scrolled_away() -> Option<bool> {
     let active = document()?.active_element().filter(|_| !is_typing())?;
-    let room = active.closest(".lead, .desk, .lesson-text").ok()??.get_bounding_client_rect();
-    let it = active.get_bounding_client_rect();
-    Some(room.bottom() <= it.top() || it.bottom() <= room.top())
+    let column_rect = active.closest(".lead, .desk, .lesson-text").ok()??.get_bounding_client_rect();
+    let focused_rect = active.get_bounding_client_rect();
+    Some(column_rect.bottom() <= focused_rect.top() || focused_rect.bottom() <= column_rect.top())
 }
 
 /// Scrolls to the element with this id, and leaves the focus alone.
@@ -314,10 +314,10 @@ pub fn scroll_to(id: &str, at_top: bool) {
         }
         let columns = [".lead, .lesson-text", ".lesson-body"];
         for column in columns.into_iter().filter_map(|it| element.closest(it).ok()?) {
-            let (it, room) =
+            let (it, column_rect) =
                 (element.get_bounding_client_rect(), column.get_bounding_client_rect());
-            let lead = if at_top { 8.0 } else { room.height() / 4.0 };
-            column.scroll_by_with_x_and_y(0.0, it.top() - room.top() - lead);
+            let top_margin = if at_top { 8.0 } else { column_rect.height() / 4.0 };
+            column.scroll_by_with_x_and_y(0.0, it.top() - column_rect.top() - top_margin);
         }
     }
 }
@@ -326,17 +326,17 @@ pub fn scroll_to(id: &str, at_top: bool) {
 fn focus_first_node() {
     const FIRST: [&str; 3] =
         ["[data-node][aria-pressed=true]", "[data-node]:has(.sel)", "[data-node]"];
-    let find = |which: &&str| document()?.query_selector(which).ok()?;
+    let find = |selector: &&str| document()?.query_selector(selector).ok()?;
     if let Some(node) = FIRST.iter().find_map(find) {
         // An SVG element is not an `HtmlElement`, but has the same `focus` method.
         let _ = node.unchecked_into::<HtmlElement>().focus();
     }
 }
 
-/// Whether the focused element matches the CSS selector `which`.
-pub fn focus_matches(which: &str) -> bool {
+/// Whether the focused element matches the CSS `selector`.
+pub fn focus_matches(selector: &str) -> bool {
     let active = document().and_then(|document| document.active_element());
-    active.is_some_and(|element| element.matches(which).unwrap_or(false))
+    active.is_some_and(|element| element.matches(selector).unwrap_or(false))
 }
 
 /// Whether a click came from a finger.
@@ -388,9 +388,9 @@ fn select(id: &str) {
     }
 }
 
-/// Focuses the first element that matches the CSS selector `which`.
-pub fn focus_on(which: &str) {
-    let element = document().and_then(|document| document.query_selector(which).ok()?);
+/// Focuses the first element that matches the CSS `selector`.
+pub fn focus_on(selector: &str) {
+    let element = document().and_then(|document| document.query_selector(selector).ok()?);
     if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
         // A hidden element cannot be focused, which is harmless.
         let _ = element.focus();
@@ -412,11 +412,11 @@ pub fn type_text(text: &str) -> bool {
     let Some(document) = document() else { return false };
     // `execCommand` is deprecated, but undo records no other edit by a script. An empty text deletes the selection.
     let (name, text) = if text.is_empty() { ("delete", "") } else { ("insertText", text) };
-    let typing = Reflect::get(&document, &"execCommand".into()).ok();
-    let typing = typing.and_then(|typing| typing.dyn_into::<Function>().ok());
-    let typed =
-        typing.and_then(|it| it.call3(&document, &name.into(), &false.into(), &text.into()).ok());
-    typed.is_some_and(|typed| typed.is_truthy())
+    let exec_command = Reflect::get(&document, &"execCommand".into()).ok();
+    let exec_command = exec_command.and_then(|exec_command| exec_command.dyn_into::<Function>().ok());
+    let result =
+        exec_command.and_then(|it| it.call3(&document, &name.into(), &false.into(), &text.into()).ok());
+    result.is_some_and(|result| result.is_truthy())
 }
 
 /// Whether a click hit no interactive element and selected no text.
@@ -424,9 +424,9 @@ pub fn is_background_click(event: &web_sys::MouseEvent) -> bool {
     use wasm_bindgen::JsCast;
     const ACTIVE: &str = "button, select, input, a, [role=separator]";
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let active = target.is_some_and(|target| target.closest(ACTIVE).is_ok_and(|own| own.is_some()));
+    let is_interactive = target.is_some_and(|target| target.closest(ACTIVE).is_ok_and(|it| it.is_some()));
     let selection = window().and_then(|window| window.get_selection().ok()?);
-    !active && selection.is_none_or(|selection| selection.is_collapsed())
+    !is_interactive && selection.is_none_or(|selection| selection.is_collapsed())
 }
 
 /// Sets an element's height in pixels. The content security policy forbids `style` attributes, but a script may set a

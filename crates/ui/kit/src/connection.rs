@@ -87,12 +87,12 @@ pub struct Connection {
 
 impl Connection {
     /// Connects to an engine that has just started, and sends it `hello`.
-    pub fn open(hello: &Hello, answered: Callback<Box<Update>>, frame: Callback<()>) -> Connection {
-        let answered = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
-            answered.emit(Box::new(Update::from_bytes(&bytes)))
+    pub fn open(hello: &Hello, on_update: Callback<Box<Update>>, frame: Callback<()>) -> Connection {
+        let on_update = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
+            on_update.emit(Box::new(Update::from_bytes(&bytes)))
         });
         let frame = Closure::<dyn Fn()>::new(move || frame.emit(()));
-        connect(&answered.into_js_value(), &frame.into_js_value());
+        connect(&on_update.into_js_value(), &frame.into_js_value());
         send(hello.to_bytes());
         let sent = [PendingRequest::Call].into();
         Connection {
@@ -173,17 +173,17 @@ impl Connection {
     }
 
     fn report_pending(&self) {
-        let act = self.waits_for(&[
+        let awaits_action = self.waits_for(&[
             PendingRequest::FieldAction,
             PendingRequest::UserAction,
             PendingRequest::Lessons,
         ]);
         // Cancel drops the oldest request, and nobody would send these again.
-        let cancellable = act
+        let cancellable = awaits_action
             && !matches!(self.sent.front(), Some(PendingRequest::Call | PendingRequest::Lessons));
         awaits(
-            act || !self.is_measured || self.waits_for(&[PendingRequest::TextInput]),
-            act,
+            awaits_action || !self.is_measured || self.waits_for(&[PendingRequest::TextInput]),
+            awaits_action,
             cancellable,
         );
     }

@@ -42,15 +42,15 @@ pub fn trap_focus(event: &KeyboardEvent) {
     // Yew attaches its listeners at the root of the page, so `currentTarget` is of no use.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let dialog = target.and_then(|target| target.closest("[aria-modal=true]").ok()?);
-    let Some(all) = dialog.and_then(|dialog| dialog.query_selector_all(FOCUSABLE).ok()) else {
+    let Some(focusable) = dialog.and_then(|dialog| dialog.query_selector_all(FOCUSABLE).ok()) else {
         return;
     };
-    let at = |place: u32| {
-        let element = all.item(place)?.dyn_into::<HtmlElement>().ok()?;
-        let folded = element.closest("details:not([open]) > :not(summary)").ok()?;
-        folded.is_none().then_some(element)
+    let reachable_at = |index: u32| {
+        let element = focusable.item(index)?.dyn_into::<HtmlElement>().ok()?;
+        let closed_details = element.closest("details:not([open]) > :not(summary)").ok()?;
+        closed_details.is_none().then_some(element)
     };
-    let (first, last) = (at(0), (0..all.length()).rev().find_map(at));
+    let (first, last) = (reachable_at(0), (0..focusable.length()).rev().find_map(reachable_at));
     let (edge, next) = if event.shift_key() { (first, last) } else { (last, first) };
     if active_element() == edge {
         event.prevent_default();
@@ -66,11 +66,11 @@ pub fn use_temporary_focus(element: &NodeRef) {
         let before = active_element();
         focus_element(element.cast());
         move || {
-            let idle = active_element().is_none_or(|active| {
+            let is_focus_free = active_element().is_none_or(|active| {
                 active.tag_name() == "BODY"
                     || active.closest(".menu").is_ok_and(|menu| menu.is_some())
             });
-            focus_element(before.filter(|_| idle));
+            focus_element(before.filter(|_| is_focus_free));
         }
     });
 }
@@ -88,15 +88,15 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
         }
         move || {
             // The panel is hidden now, but may still contain the focus.
-            let hidden = |active: &HtmlElement| {
+            let is_in_panel = |active: &HtmlElement| {
                 panel.cast::<Node>().is_some_and(|panel| panel.contains(Some(active)))
             };
-            let lost = active_element()
-                .is_none_or(|active| active.tag_name() == "BODY" || hidden(&active));
+            let is_focus_lost = active_element()
+                .is_none_or(|active| active.tag_name() == "BODY" || is_in_panel(&active));
             match before {
-                Some(before) if lost && before.is_connected() => focus_element(Some(before)),
+                Some(before) if is_focus_lost && before.is_connected() => focus_element(Some(before)),
                 // The previous element was a button of a card that is gone, so return to that card's node.
-                Some(_) if lost => browser::apply_focus_effect(&Effect::FocusNode),
+                Some(_) if is_focus_lost => browser::apply_focus_effect(&Effect::FocusNode),
                 _ => {}
             }
         }
@@ -106,9 +106,9 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
 /// When `page` changes, scrolls the panel to the top and focuses it if the focused element has disappeared.
 #[hook]
 pub fn use_refocus_on_change<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
-    let (panel, first) = (panel.clone(), use_mut_ref(|| true));
+    let (panel, is_first_render) = (panel.clone(), use_mut_ref(|| true));
     use_effect_with(page, move |_| {
-        let Some(element) = panel.cast::<HtmlElement>().filter(|_| !first.replace(false)) else {
+        let Some(element) = panel.cast::<HtmlElement>().filter(|_| !is_first_render.replace(false)) else {
             return;
         };
         element.set_scroll_top(0);
@@ -123,14 +123,14 @@ fn panel_covers_text() -> bool {
     browser::matches_media("(max-width: 899px)")
 }
 
-/// An `onfocusout` handler for `frame` that calls `left` when the focus moves outside it.
-pub fn on_focus_leave(frame: &NodeRef, left: Callback<()>) -> Callback<FocusEvent> {
+/// An `onfocusout` handler for `frame` that calls `on_leave` when the focus moves outside it.
+pub fn on_focus_leave(frame: &NodeRef, on_leave: Callback<()>) -> Callback<FocusEvent> {
     let frame = frame.clone();
     Callback::from(move |event: FocusEvent| {
         let to = event.related_target().and_then(|to| to.dyn_into::<Node>().ok());
-        let inside = frame.cast::<Node>().is_some_and(|frame| frame.contains(to.as_ref()));
-        if !inside {
-            left.emit(());
+        let is_inside = frame.cast::<Node>().is_some_and(|frame| frame.contains(to.as_ref()));
+        if !is_inside {
+            on_leave.emit(());
         }
     })
 }
@@ -149,8 +149,8 @@ pub fn focus_element(element: Option<HtmlElement>) {
 }
 
 /// Focuses the child of `element` with this index.
-pub fn focus_child(element: &NodeRef, place: usize) {
-    let child = element.cast::<Element>().and_then(|e| e.children().item(place as u32));
+pub fn focus_child(element: &NodeRef, index: usize) {
+    let child = element.cast::<Element>().and_then(|e| e.children().item(index as u32));
     focus_element(child.and_then(|child| child.dyn_into().ok()));
 }
 
@@ -168,18 +168,18 @@ fn arrow_direction(key: &str) -> Option<(i32, (f64, f64))> {
 /// Moves the focus with the arrow keys among the sibling elements that match the selector `kind`; Tab reaches only the
 /// first of them. If `near` is set, it goes to the nearest one in that direction instead of the next in document order.
 pub fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
-    let Some((by, way)) = arrow_direction(&event.key()) else { return };
+    let Some((step, direction)) = arrow_direction(&event.key()) else { return };
     // Yew attaches its listeners at the root of the page, so `currentTarget` is of no use.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let here = target.and_then(|target| target.closest(kind).ok()?);
-    let all = here.as_ref().and_then(|here| here.parent_element()?.query_selector_all(kind).ok());
-    let (Some(here), Some(all)) = (here, all) else { return };
-    let all: Vec<Element> =
-        (0..all.length()).filter_map(|nth| all.item(nth)?.dyn_into().ok()).collect();
-    let place = all.iter().position(|other| *other == here).unwrap_or(0) as i32;
-    let in_order = || all.get((place + by).rem_euclid(all.len() as i32) as usize);
+    let current = target.and_then(|target| target.closest(kind).ok()?);
+    let siblings = current.as_ref().and_then(|current| current.parent_element()?.query_selector_all(kind).ok());
+    let (Some(current), Some(siblings)) = (current, siblings) else { return };
+    let siblings: Vec<Element> =
+        (0..siblings.length()).filter_map(|nth| siblings.item(nth)?.dyn_into().ok()).collect();
+    let index = siblings.iter().position(|other| *other == current).unwrap_or(0) as i32;
+    let in_order = || siblings.get((index + step).rem_euclid(siblings.len() as i32) as usize);
     let next =
-        if near { nearest_in_direction(&here, &all, way).or_else(in_order) } else { in_order() };
+        if near { nearest_in_direction(&current, &siblings, direction).or_else(in_order) } else { in_order() };
     if let Some(next) = next {
         event.prevent_default();
         event.stop_propagation();
@@ -190,8 +190,8 @@ pub fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
 /// The nearest element in a direction. Sideways distance counts double, and elements that are mostly to the side come
 /// last. After the last element it wraps around to the other end, so that repeating a key never goes back.
 fn nearest_in_direction<'a>(
-    here: &Element,
-    all: &'a [Element],
+    current: &Element,
+    candidates: &'a [Element],
     (x, y): (f64, f64),
 ) -> Option<&'a Element> {
     /// Farther than any stage is wide, in pixels.
@@ -200,20 +200,20 @@ fn nearest_in_direction<'a>(
         let area = element.get_bounding_client_rect();
         (area.left() + area.width() / 2.0, area.top() + area.height() / 2.0)
     };
-    let from = middle(here);
-    let place = |element: &Element| {
+    let from = middle(current);
+    let offset_of = |element: &Element| {
         let to = middle(element);
         let (right, down) = (to.0 - from.0, to.1 - from.1);
         (right * x + down * y, (right * y + down * x).abs())
     };
-    let cost = |element: &&Element| match place(element) {
+    let cost = |element: &&Element| match offset_of(element) {
         (ahead, _) if ahead < 1.0 => f64::INFINITY,
         (ahead, aside) if ahead < aside / 2.0 => FAR + ahead + 2.0 * aside,
         (ahead, aside) => ahead + 2.0 * aside,
     };
-    let nearest = all.iter().min_by(|a, b| cost(a).total_cmp(&cost(b)));
-    let first = || all.iter().min_by(|a, b| place(a).0.total_cmp(&place(b).0));
-    nearest.filter(|nearest| cost(nearest).is_finite()).or_else(first)
+    let nearest = candidates.iter().min_by(|a, b| cost(a).total_cmp(&cost(b)));
+    let wrap_around = || candidates.iter().min_by(|a, b| offset_of(a).0.total_cmp(&offset_of(b).0));
+    nearest.filter(|nearest| cost(nearest).is_finite()).or_else(wrap_around)
 }
 
 /// The index of the focused child; 0 if none has the focus.

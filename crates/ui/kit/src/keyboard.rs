@@ -55,11 +55,11 @@ pub fn request_for_key(event: &KeyboardEvent, keymap: &Keymap) -> Option<Request
         return None;
     }
     // A presenter's remote control works wherever the focus is.
-    let typing = browser::is_typing() && !matches!(&*key, "Escape" | "PageDown" | "PageUp");
+    let is_for_field = browser::is_typing() && !matches!(&*key, "Escape" | "PageDown" | "PageUp");
     // A button handles these keys itself, except that Enter on the partition tool's button finishes the line.
-    let presses = key == " " || (key == "Enter" && !browser::focus_matches(".line-tool"));
-    if typing
-        || (browser::is_button_focused() && presses)
+    let presses_button = key == " " || (key == "Enter" && !browser::focus_matches(".line-tool"));
+    if is_for_field
+        || (browser::is_button_focused() && presses_button)
         || (key == "Enter" && browser::focus_matches("a[href]"))
     {
         return None;

@@ -180,18 +180,18 @@ fn segments(choices: &[Button], label: &str, dispatch: &Callback<Message>) -> Ht
 fn choice(
     choice: &Button,
     class: &'static str,
-    one_of: bool,
+    is_segment: bool,
     dispatch: &Callback<Message>,
 ) -> Html {
     let (dispatch, msg) = (dispatch.clone(), choice.message.clone());
-    let off = msg.is_none();
+    let is_disabled = msg.is_none();
     let onclick = Callback::from(move |_: MouseEvent| {
         if let Some(msg) = msg.clone() {
             dispatch.emit(msg);
         }
     });
     html! {
-        <button {class} aria-pressed={one_of.then(|| choice.is_on.to_string())}
-            aria-disabled={off.then_some("true")} aria-describedby={off.then_some("partition-who")} {onclick}>{ &choice.label }</button>
+        <button {class} aria-pressed={is_segment.then(|| choice.is_on.to_string())}
+            aria-disabled={is_disabled.then_some("true")} aria-describedby={is_disabled.then_some("partition-who")} {onclick}>{ &choice.label }</button>
     }
 }

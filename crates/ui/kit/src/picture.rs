@@ -34,20 +34,20 @@ const STYLES: [&str; 19] = [
 /// The stage as currently drawn, as SVG text; `None` if there is none.
 pub fn stage_svg() -> Option<String> {
     let document = web_sys::window()?.document()?;
-    let drawn = document.query_selector(".stage-svg, .diagram .diagram-svg").ok()??;
-    let copy: Element = call(&drawn, "cloneNode", &true.into())?.dyn_into().ok()?;
-    for (element, copied) in descendants(&drawn)?.iter().zip(descendants(&copy)?.iter()) {
+    let original = document.query_selector(".stage-svg, .diagram .diagram-svg").ok()??;
+    let copy: Element = call(&original, "cloneNode", &true.into())?.dyn_into().ok()?;
+    for (element, copied) in descendants(&original)?.iter().zip(descendants(&copy)?.iter()) {
         inline_styles(element.dyn_ref()?, copied.dyn_ref()?);
     }
     let background = document.body().and_then(|body| window_style(&body, "background-color"));
     // Draw the background as a rectangle: the content security policy allows no styles, even in the image from which a
     // PNG is made.
-    if let (Some(colour), Ok(ground)) = (background, document.create_element_ns(Some(SVG), "rect"))
+    if let (Some(colour), Ok(backdrop)) = (background, document.create_element_ns(Some(SVG), "rect"))
     {
         for (name, value) in [("width", "100%"), ("height", "100%"), ("fill", &*colour)] {
-            let _ = ground.set_attribute(name, value);
+            let _ = backdrop.set_attribute(name, value);
         }
-        let _ = copy.insert_before(&ground, copy.first_child().as_ref());
+        let _ = copy.insert_before(&backdrop, copy.first_child().as_ref());
     }
     let _ = copy.set_attribute("xmlns", SVG);
     Some(copy.outer_html())
@@ -81,9 +81,9 @@ pub async fn pixels(svg: &str, (width, height): (u16, u16)) -> Option<Vec<u8>> {
 
 /// Converts an SVG to PNG, for sites that do not accept SVG; `None` if the browser cannot.
 pub async fn png(svg: &str) -> Option<Vec<u8>> {
-    let drawn = rasterize(svg, PNG_SCALE).await?.canvas()?.to_data_url().ok()?;
+    let data_url = rasterize(svg, PNG_SCALE).await?.canvas()?.to_data_url().ok()?;
     // `atob` returns one character per byte.
-    let bytes = call(&web_sys::window()?.into(), "atob", &drawn.split_once(',')?.1.into())?;
+    let bytes = call(&web_sys::window()?.into(), "atob", &data_url.split_once(',')?.1.into())?;
     Some(bytes.as_string()?.chars().map(|letter| letter as u8).collect())
 }
 
@@ -91,8 +91,8 @@ fn window_style(element: &Element, name: &str) -> Option<String> {
     web_sys::window()?.get_computed_style(element).ok()??.get_property_value(name).ok()
 }
 
-fn inline_styles(drawn: &Element, copied: &Element) {
-    let styles = web_sys::window().and_then(|window| window.get_computed_style(drawn).ok()?);
+fn inline_styles(original: &Element, copied: &Element) {
+    let styles = web_sys::window().and_then(|window| window.get_computed_style(original).ok()?);
     let Some(styles) = styles else { return };
     for name in STYLES {
         if let Ok(value) = styles.get_property_value(name)
@@ -111,7 +111,8 @@ fn descendants(element: &Element) -> Option<Array> {
     Some(Array::from(&call(element, "querySelectorAll", &"*".into())?))
 }
 
-fn call(on: &JsValue, name: &str, with: &JsValue) -> Option<JsValue> {
-    let function: Function = Reflect::get(on, &name.into()).ok()?.dyn_into().ok()?;
-    function.call1(on, with).ok()
+/// Calls a JavaScript method by name, with one argument. `None` if it is missing or throws.
+fn call(object: &JsValue, name: &str, argument: &JsValue) -> Option<JsValue> {
+    let function: Function = Reflect::get(object, &name.into()).ok()?.dyn_into().ok()?;
+    function.call1(object, argument).ok()
 }

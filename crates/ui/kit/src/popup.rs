@@ -12,8 +12,8 @@ pub fn place_popup(popup: &HtmlElement, (x, y): (f64, f64)) {
         ("left", x, root.client_width() - popup.offset_width()),
         ("top", y, root.client_height() - popup.offset_height()),
     ];
-    for (name, wanted, room) in axes {
-        let at = wanted.min(f64::from(room) - MARGIN).max(MARGIN);
+    for (name, wanted, free_space) in axes {
+        let at = wanted.min(f64::from(free_space) - MARGIN).max(MARGIN);
         // Only a read-only style refuses a property.
         _ = popup.style().set_property(name, &format!("{at:.0}px"));
     }

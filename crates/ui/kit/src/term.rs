@@ -106,10 +106,10 @@ struct TermHandlers {
 }
 
 impl TermHandlers {
-    /// A callback that runs the handler `act` on this snapshot.
-    fn on<E: 'static>(&self, act: fn(&TermHandlers, E)) -> Callback<E> {
-        let word = self.clone();
-        Callback::from(move |event| act(&word, event))
+    /// A callback that runs `handler` on this snapshot.
+    fn on<E: 'static>(&self, handler: fn(&TermHandlers, E)) -> Callback<E> {
+        let handlers = self.clone();
+        Callback::from(move |event| handler(&handlers, event))
     }
     fn open(&self) {
         self.dispatch.emit(Message::Page(PageMessage::OpenTerm(self.occurrence)));
@@ -140,28 +140,28 @@ impl TermHandlers {
             && !self.is_open
             && hover.timer.is_none()
         {
-            let word = self.clone();
-            hover.timer = Some(Timeout::new(OPEN_DELAY_MS, move || word.open()));
+            let handlers = self.clone();
+            hover.timer = Some(Timeout::new(OPEN_DELAY_MS, move || handlers.open()));
         }
     }
     fn on_pointer_leave(&self, event: PointerEvent) {
-        let word = self.clone();
+        let handlers = self.clone();
         let mut hover = self.hover.borrow_mut();
-        let is_asked = self.is_open || hover.timer.is_some();
-        let leaves = is_asked && !hover.is_pinned && event.pointer_type() == "mouse";
-        hover.timer = leaves.then(|| Timeout::new(CLOSE_DELAY_MS, move || word.close()));
+        let is_requested = self.is_open || hover.timer.is_some();
+        let should_close = is_requested && !hover.is_pinned && event.pointer_type() == "mouse";
+        hover.timer = should_close.then(|| Timeout::new(CLOSE_DELAY_MS, move || handlers.close()));
     }
     fn on_press(&self, event: MouseEvent) {
         // A click from Enter or Space has `detail` 0. It moves the focus into an open card.
         let by_key = event.detail() == 0;
-        let was_kept = {
+        let was_pinned = {
             let mut hover = self.hover.borrow_mut();
             hover.timer = None;
             std::mem::replace(&mut hover.is_pinned, true)
         };
         match self.is_open {
             true if by_key => enter_card(&event),
-            true if was_kept => self.close(),
+            true if was_pinned => self.close(),
             true => {}
             false => self.open(),
         }
@@ -176,8 +176,8 @@ impl TermHandlers {
     }
     fn on_blur(&self, event: FocusEvent) {
         // The card may have been requested but not yet sent by the engine.
-        let is_asked = self.is_open || self.hover.borrow().is_pinned;
-        if is_asked && !focus_stays_within(&event) {
+        let is_requested = self.is_open || self.hover.borrow().is_pinned;
+        if is_requested && !focus_stays_within(&event) {
             self.hover.borrow_mut().is_pinned = false;
             self.close();
         }
@@ -259,12 +259,12 @@ fn term_wrapper(target: Option<EventTarget>) -> Option<Element> {
 /// Whether the focus moves within the same term and its card.
 fn focus_stays_within(event: &FocusEvent) -> bool {
     let to = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
-    term_wrapper(event.target()).is_some_and(|whole| to.is_some() && whole.contains(to.as_ref()))
+    term_wrapper(event.target()).is_some_and(|wrapper| to.is_some() && wrapper.contains(to.as_ref()))
 }
 
 fn enter_card(event: &MouseEvent) {
     let button = term_wrapper(event.target())
-        .and_then(|whole| whole.query_selector(".term-card button").ok()?)
+        .and_then(|wrapper| wrapper.query_selector(".term-card button").ok()?)
         .and_then(|button| button.dyn_into().ok());
     focus(button);
 }

@@ -31,14 +31,14 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
     let TermCardViewProps { card, word, lang, close, close_and_refocus } = props;
     let dispatch = use_dispatch();
     let element = use_node_ref();
-    let veil = use_node_ref();
+    let backdrop = use_node_ref();
     {
         let (element, word, close) = (element.clone(), word.clone(), close.clone());
-        let veil = veil.clone();
+        let backdrop = backdrop.clone();
         use_effect_with((), move |()| {
-            if let Some(veil) = veil.cast::<HtmlElement>() {
+            if let Some(backdrop) = backdrop.cast::<HtmlElement>() {
                 // Without this backdrop, a tap beside the card would also press what lies there.
-                let _ = veil.show_popover();
+                let _ = backdrop.show_popover();
             }
             if let Some(card) = element.cast::<HtmlElement>() {
                 // In a browser without popovers, the card is still shown in its position.
@@ -55,10 +55,10 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
         let (element, word) = (element.clone(), word.clone());
         use_effect_with((card.clone(), *lang), move |_| position_card(&element, &word));
     }
-    let away = close.reform(|event: MouseEvent| event.stop_propagation());
+    let on_backdrop = close.reform(|event: MouseEvent| event.stop_propagation());
     html! {
         <>
-        <span class="veil" popover="manual" aria-hidden="true" ref={veil} onclick={away}></span>
+        <span class="veil" popover="manual" aria-hidden="true" ref={backdrop} onclick={on_backdrop}></span>
         <span class="term-card" popover="manual" role="group" aria-label={card.name.clone()} ref={element}>
             <strong>{ &card.name }</strong>
             <span class="says" role="status">{ &card.definition }</span>
@@ -72,12 +72,12 @@ pub(super) fn TermCardView(props: &TermCardViewProps) -> Html {
 
 fn on_demo_click(
     msg: &Message,
-    back: &Callback<()>,
+    close_and_refocus: &Callback<()>,
     dispatch: &Callback<Message>,
 ) -> Callback<MouseEvent> {
-    let (msg, back, dispatch) = (msg.clone(), back.clone(), dispatch.clone());
+    let (msg, close_and_refocus, dispatch) = (msg.clone(), close_and_refocus.clone(), dispatch.clone());
     Callback::from(move |_| {
-        back.emit(());
+        close_and_refocus.emit(());
         // Close any dialog, so that the effect of the message is visible.
         dispatch.emit(Message::Page(PageMessage::Dialog(None)));
         dispatch.emit(msg.clone());
@@ -91,8 +91,8 @@ fn position_card(card: &NodeRef, word: &NodeRef) {
     };
     let Some(window) = window_size() else { return };
     let size = area(&card);
-    let place = popup_position(area(&word), (size.width, size.height), window, &nodes());
-    for (name, value) in [("left", place.left), ("top", place.top)] {
+    let position = popup_position(area(&word), (size.width, size.height), window, &nodes());
+    for (name, value) in [("left", position.left), ("top", position.top)] {
         // Setting a length cannot fail.
         let _ = card.style().set_property(name, &format!("{value:.0}px"));
     }
@@ -126,10 +126,10 @@ struct WindowListeners {
 
 impl WindowListeners {
     fn listen(card: NodeRef, word: NodeRef, close: Callback<()>) -> WindowListeners {
-        let whole = word.cast::<Element>().and_then(|word| word.closest(".word").ok()?);
+        let wrapper = word.cast::<Element>().and_then(|word| word.closest(".word").ok()?);
         let on_press = Closure::<dyn FnMut(web_sys::Event)>::new(move |event: web_sys::Event| {
-            let on = event.target().and_then(|target| target.dyn_into::<Node>().ok());
-            if whole.as_ref().is_none_or(|whole| !whole.contains(on.as_ref())) {
+            let pressed_node = event.target().and_then(|target| target.dyn_into::<Node>().ok());
+            if wrapper.as_ref().is_none_or(|wrapper| !wrapper.contains(pressed_node.as_ref())) {
                 close.emit(());
             }
         });

@@ -207,14 +207,14 @@ fn compose_toolbar(console: &Console, lang: Lang, dispatch: &Callback<Message>) 
     let choose = filter_messages(dispatch, |event: Event| {
         Some(Message::Page(PageMessage::FilterLogs(value(&event).parse().ok().map(ContainerIx))))
     });
-    let all = console.services.iter().all(|(.., chosen)| !chosen);
+    let shows_all = console.services.iter().all(|(.., chosen)| !chosen);
     html! {
         <div class="tools">
             <button class="btn" onclick={dispatch.reform(|_| Message::Console(ConsoleMessage::WatchBoot))}>
                 <IconView icon={Icon::Start} /><span>{ word(lang, "shell-watch-boot") }</span>
             </button>
             <select class="select" aria-label={word(lang, "logs-of")} onchange={choose}>
-                <option value="" selected={all}>{ word(lang, "logs-all") }</option>
+                <option value="" selected={shows_all}>{ word(lang, "logs-all") }</option>
                 { for console.services.iter().map(|(ix, name, chosen)| html! {
                     <option value={ix.0.to_string()} selected={*chosen}>{ name }</option>
                 }) }

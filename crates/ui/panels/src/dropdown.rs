@@ -89,8 +89,8 @@ fn show(button: &NodeRef, popup: &NodeRef, opens_up: bool) {
         let Some(root) = popup.owner_document().and_then(|it| it.document_element()) else {
             return;
         };
-        let window = f64::from(root.client_height());
-        let fits_below = anchor.bottom() + height < window;
+        let window_height = f64::from(root.client_height());
+        let fits_below = anchor.bottom() + height < window_height;
         let top = if fits_below { anchor.bottom() + GAP } else { anchor.top() - height };
         place_popup(&popup, (anchor.right() - f64::from(popup.offset_width()), top));
     }

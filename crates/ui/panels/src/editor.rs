@@ -79,21 +79,21 @@ pub(crate) fn Editor(EditorProps { panel: rail, lang }: &EditorProps) -> Html {
 
 /// The key handler: Enter and Tab indent, and Esc moves the focus to the diagnostics below the field.
 fn press(file: String, dispatch: Callback<Message>) -> Callback<KeyboardEvent> {
-    let yaml = file.ends_with(".yml") || file.ends_with(".yaml");
+    let is_yaml = file.ends_with(".yml") || file.ends_with(".yaml");
     Callback::from(move |event: KeyboardEvent| {
         // Ignore shortcuts, and keys that belong to an IME composition.
-        let others =
+        let is_ignored =
             event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing();
-        let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>().filter(|_| !others) else {
+        let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>().filter(|_| !is_ignored) else {
             return;
         };
-        let place = |place: Option<u32>| place.unwrap_or_default();
+        let or_zero = |or_zero: Option<u32>| or_zero.unwrap_or_default();
         let selected = (
-            place(field.selection_start().ok().flatten()),
-            place(field.selection_end().ok().flatten()),
+            or_zero(field.selection_start().ok().flatten()),
+            or_zero(field.selection_end().ok().flatten()),
         );
         let edit = match event.key().as_str() {
-            "Enter" => Some(indent::enter(&field.value(), selected, yaml)),
+            "Enter" => Some(indent::enter(&field.value(), selected, is_yaml)),
             "Tab" => indent::tab(&field.value(), selected, event.shift_key()),
             "Escape" => {
                 browser::focus("remarks");

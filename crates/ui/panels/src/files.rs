@@ -46,10 +46,10 @@ fn scroll_to_selected(list: &NodeRef) {
     let Some(list) = list.cast::<web_sys::Element>() else { return };
     let Ok(Some(tab)) = list.query_selector("[aria-selected=true]") else { return };
     let tab = tab.get_bounding_client_rect();
-    let shown = list.get_bounding_client_rect();
-    let below = (tab.bottom() - shown.bottom()).max(0.0) + (tab.top() - shown.top()).min(0.0);
-    let beside = (tab.right() - shown.right()).max(0.0) + (tab.left() - shown.left()).min(0.0);
-    list.scroll_by_with_x_and_y(beside, below);
+    let list_rect = list.get_bounding_client_rect();
+    let dy = (tab.bottom() - list_rect.bottom()).max(0.0) + (tab.top() - list_rect.top()).min(0.0);
+    let dx = (tab.right() - list_rect.right()).max(0.0) + (tab.left() - list_rect.left()).min(0.0);
+    list.scroll_by_with_x_and_y(dx, dy);
 }
 
 /// The toolbar that creates, uploads, renames and deletes files.

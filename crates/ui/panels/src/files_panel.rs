@@ -1,4 +1,4 @@
-//! The files panel (the "rail") of a lab: file tabs, the editor, diagnostics and the Boot button.
+//! The files panel (CSS class `rail`) of a lab: file tabs, the editor, diagnostics and the Boot button.
 
 use crate::console_tabs::ConsoleTabs;
 use crate::editor::Editor;
@@ -82,45 +82,45 @@ pub fn FilesPanel(props: &FilesPanelProps) -> Html {
 
 /// A notice that the open run does not come from the files below, with a button that returns to them.
 fn shared_run_view(
-    guest: &Option<SharedRunCard>,
+    shared_run: &Option<SharedRunCard>,
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let Some(card) = guest else { return html! {} };
+    let Some(card) = shared_run else { return html! {} };
     html! {
-        <details class="guest" open={card.replay_check.as_ref().is_some_and(|(same, _)| !same)}>
+        <details class="guest" open={card.replay_check.as_ref().is_some_and(|(is_same, _)| !is_same)}>
             <summary><h2>{ &card.title }</h2></summary>
             <p>{ &card.summary }</p>
-            if let Some((same, description)) = &card.replay_check {
-                <p class={classes!((!same).then_some("wrn"))}>
-                    <IconView icon={if *same { Icon::Check } else { Icon::Warning }} />{ description }
+            if let Some((is_same, description)) = &card.replay_check {
+                <p class={classes!((!is_same).then_some("wrn"))}>
+                    <IconView icon={if *is_same { Icon::Check } else { Icon::Warning }} />{ description }
                 </p>
             }
             <p class="mut">{ &card.files }</p>
-            if let Some(back) = card.return_message.clone() {
-                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| back.clone())}>{ word(lang, "shared-run-back") }</button>
+            if let Some(msg) = card.return_message.clone() {
+                <button class="btn" onclick={dispatch.reform(move |_: MouseEvent| msg.clone())}>{ word(lang, "shared-run-back") }</button>
             }
         </details>
     }
 }
 
 /// The diagnostics, collapsed to leave room for the editor. The most severe one is always visible.
-fn diagnostics_view(rail: &FilesPanelView, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let gravest = rail.most_severe.and_then(|nth| rail.diagnostics.get(nth));
+fn diagnostics_view(panel: &FilesPanelView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    let worst = panel.most_severe.and_then(|nth| panel.diagnostics.get(nth));
     html! {
         <details class="remarks">
             <summary id="remarks">
                 <b>{ word(lang, "remarks") }</b>
-                if let Some(diagnostic) = gravest {
+                if let Some(diagnostic) = worst {
                     <span class={classes!("count", severity_style(diagnostic.severity).1)}>
-                        <IconView icon={severity_style(diagnostic.severity).0} />{ rail.diagnostics.len() }
+                        <IconView icon={severity_style(diagnostic.severity).0} />{ panel.diagnostics.len() }
                     </span>
                     <span class="says">{ &diagnostic.message }</span>
                 } else {
                     <span class="says">{ word(lang, "remarks-none") }</span>
                 }
             </summary>
-            <ul>{ for rail.diagnostics.iter().map(|diagnostic| diagnostic_view(diagnostic, dispatch)) }</ul>
+            <ul>{ for panel.diagnostics.iter().map(|diagnostic| diagnostic_view(diagnostic, dispatch)) }</ul>
         </details>
     }
 }
@@ -131,7 +131,7 @@ fn diagnostic_view(diagnostic: &DiagnosticView, dispatch: &Callback<Message>) ->
     let onclick = dispatch.reform(move |_: MouseEvent| {
         Message::Project(ProjectMessage::ShowDiagnostic { file: file.clone(), line })
     });
-    let make = |file: &String| {
+    let create_file = |file: &String| {
         let file = file.clone();
         dispatch.reform(move |_: MouseEvent| {
             Message::Project(ProjectMessage::Files(FileChange::New(file.clone())))
@@ -147,7 +147,7 @@ fn diagnostic_view(diagnostic: &DiagnosticView, dispatch: &Callback<Message>) ->
                 </span>
             </button>
             if let Some((file, description)) = &diagnostic.missing_file {
-                <button class="btn make" onclick={make(file)}>{ description }</button>
+                <button class="btn make" onclick={create_file(file)}>{ description }</button>
             }
         </li>
     }

@@ -28,8 +28,8 @@ pub fn enter(text: &str, (from, to): (u32, u32), yaml: bool) -> TextEdit {
     let at = (from as usize).min(units.len());
     let line = String::from_utf16_lossy(&units[line_start(&units, at)..at]);
     let code = line.trim_start_matches(' ');
-    let deeper = if yaml { extra_indent(code) } else { 0 };
-    let text = format!("\n{}", " ".repeat(line.len() - code.len() + deeper));
+    let extra_spaces = if yaml { extra_indent(code) } else { 0 };
+    let text = format!("\n{}", " ".repeat(line.len() - code.len() + extra_spaces));
     let end = from + text.len() as u32;
     TextEdit { from, to, text, selected: (end, end) }
 }
@@ -37,54 +37,54 @@ pub fn enter(text: &str, (from, to): (u32, u32), yaml: bool) -> TextEdit {
 /// The number of extra spaces by which to indent the YAML line that follows `line`.
 fn extra_indent(line: &str) -> usize {
     let code = line.split(" #").next().unwrap_or_default().trim_end();
-    let opens = |code: &str| {
-        let folded = [": |", ": >", ": |-", ": >-"].iter().any(|end| code.ends_with(end));
-        if code.ends_with(':') || folded { INDENT_WIDTH } else { 0 }
+    let block_indent = |code: &str| {
+        let is_block_scalar = [": |", ": >", ": |-", ": >-"].iter().any(|end| code.ends_with(end));
+        if code.ends_with(':') || is_block_scalar { INDENT_WIDTH } else { 0 }
     };
     match code.strip_prefix('-') {
         _ if code.starts_with('#') => 0,
         Some("") => INDENT_WIDTH,
         Some(item) if item.starts_with(' ') => {
             let item = item.trim_start();
-            let plain = !item.starts_with(['"', '\'', '[', '{']);
-            let is_map = plain && (item.ends_with(':') || item.contains(": "));
-            if is_map { INDENT_WIDTH + opens(item) } else { 0 }
+            let is_plain = !item.starts_with(['"', '\'', '[', '{']);
+            let is_map = is_plain && (item.ends_with(':') || item.contains(": "));
+            if is_map { INDENT_WIDTH + block_indent(item) } else { 0 }
         }
-        _ => opens(code),
+        _ => block_indent(code),
     }
 }
 
-/// The edit for Tab: inserts spaces up to the next tab stop, or indents the selected lines by one level. With `back` it
+/// The edit for Tab: inserts spaces up to the next tab stop, or indents the selected lines. With `unindent` it
 /// unindents them. Returns `None` if nothing would change.
-pub fn tab(text: &str, (from, to): (u32, u32), back: bool) -> Option<TextEdit> {
+pub fn tab(text: &str, (from, to): (u32, u32), unindent: bool) -> Option<TextEdit> {
     let units: Vec<u16> = text.encode_utf16().collect();
     let (first, last) = ((from as usize).min(units.len()), (to as usize).min(units.len()));
     let start = line_start(&units, first);
-    if first == last && !back {
+    if first == last && !unindent {
         let text = " ".repeat(INDENT_WIDTH - (first - start) % INDENT_WIDTH);
         let end = from + text.len() as u32;
         return Some(TextEdit { from, to, text, selected: (end, end) });
     }
     // A selection that ends at the very start of a line does not include that line.
-    let inside = if first < last && units[last - 1] == LINE_END { last - 1 } else { last };
-    let end = units[inside..]
+    let last_included = if first < last && units[last - 1] == LINE_END { last - 1 } else { last };
+    let end = units[last_included..]
         .iter()
         .position(|&unit| unit == LINE_END)
-        .map_or(units.len(), |n| inside + n);
+        .map_or(units.len(), |n| last_included + n);
     let lines: Vec<Vec<u16>> = units[start..end]
         .split(|&unit| unit == LINE_END)
-        .map(|line| shift_line(line, back))
+        .map(|line| shift_line(line, unindent))
         .collect();
     let block = lines.join(&LINE_END);
-    let before = units[start..end].split(|&unit| unit == LINE_END).next().map_or(0, <[u16]>::len);
+    let first_line_len = units[start..end].split(|&unit| unit == LINE_END).next().map_or(0, <[u16]>::len);
     let by = |new: usize, old: usize| new as i64 - old as i64;
-    let (first_by, all_by) = (by(lines[0].len(), before), by(block.len(), end - start));
-    let place = |at: usize, by: i64| (at as i64 + by).max(start as i64) as u32;
+    let (first_shift, total_shift) = (by(lines[0].len(), first_line_len), by(block.len(), end - start));
+    let shifted = |at: usize, by: i64| (at as i64 + by).max(start as i64) as u32;
     (block != units[start..end]).then(|| TextEdit {
         from: start as u32,
         to: end as u32,
         text: String::from_utf16_lossy(&block),
-        selected: (place(first, first_by), place(last, all_by)),
+        selected: (shifted(first, first_shift), shifted(last, total_shift)),
     })
 }
 
@@ -92,9 +92,9 @@ fn line_start(units: &[u16], at: usize) -> usize {
     units[..at].iter().rposition(|&unit| unit == LINE_END).map_or(0, |end| end + 1)
 }
 
-fn shift_line(line: &[u16], back: bool) -> Vec<u16> {
+fn shift_line(line: &[u16], unindent: bool) -> Vec<u16> {
     let spaces = line.iter().take(INDENT_WIDTH).take_while(|&&unit| unit == SPACE).count();
-    match (back, line) {
+    match (unindent, line) {
         (true, [tab, rest @ ..]) if *tab == u16::from(b'\t') => rest.to_vec(),
         (true, line) => line[spaces..].to_vec(),
         (false, []) => Vec::new(),

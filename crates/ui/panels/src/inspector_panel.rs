@@ -137,8 +137,8 @@ fn body(body: &TabView, has_details: bool, lang: Lang, dispatch: &Callback<Messa
 fn list(lines: &[(String, String)]) -> Html {
     html! {
         <div class="from-end" tabindex="0"><ul class="lines">
-            { for lines.iter().map(|(left, right)| html! {
-                <li><code class="mut">{ left }</code><span>{ right }</span></li>
+            { for lines.iter().map(|(prefix, message)| html! {
+                <li><code class="mut">{ prefix }</code><span>{ message }</span></li>
             }) }
         </ul></div>
     }

@@ -28,8 +28,8 @@ pub struct LabButtonProps {
     pub lang: Lang,
 }
 
-fn send_on_click(dispatch: &Callback<Message>, ask: LabStoreMessage) -> Callback<MouseEvent> {
-    dispatch.reform(move |_: MouseEvent| Message::LabStore(ask.clone()))
+fn send_on_click(dispatch: &Callback<Message>, msg: LabStoreMessage) -> Callback<MouseEvent> {
+    dispatch.reform(move |_: MouseEvent| Message::LabStore(msg.clone()))
 }
 
 /// The button, and the list while it is open.

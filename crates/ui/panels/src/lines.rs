@@ -96,7 +96,7 @@ fn focus_adjacent_line(body: &NodeRef, down: bool) -> bool {
     let line = |nth: u32| lines.item(nth)?.dyn_into::<HtmlElement>().ok();
     let is_active = |nth: &u32| {
         line(*nth)
-            .is_some_and(|line| active.as_ref().is_some_and(|own| line.is_same_node(Some(own))))
+            .is_some_and(|line| active.as_ref().is_some_and(|focused| line.is_same_node(Some(focused))))
     };
     let Some(last) = lines.length().checked_sub(1) else { return false };
     let next = match ((0..=last).find(is_active), down) {
@@ -121,12 +121,12 @@ fn view(line: &ConsoleLine, on_seek: &Callback<Time>) -> Html {
 
 /// Renders a line's prompt and text. In a Redis error, glossary terms get their explanations.
 pub(super) fn text(line: &ConsoleLine) -> Html {
-    let said: Html = match line.class {
+    let content: Html = match line.class {
         "bad" => with_terms(&line.spans),
         _ => line.spans.iter().map(span).collect(),
     };
     html! {
-        <span><span class="prompt">{ &line.prompt }</span><span class={line.class}>{ said }</span></span>
+        <span><span class="prompt">{ &line.prompt }</span><span class={line.class}>{ content }</span></span>
     }
 }
 

@@ -35,8 +35,8 @@ pub fn close_and_send(dispatch: &Callback<Message>, msg: Message) -> Callback<Mo
 }
 
 /// The theme that the switch changes to, with its icon and the id of its label.
-pub fn theme_switch(now: Theme) -> (Theme, Icon, &'static str) {
-    match now {
+pub fn theme_switch(current: Theme) -> (Theme, Icon, &'static str) {
+    match current {
         Theme::Dark => (Theme::Light, Icon::Sun, "theme-light"),
         Theme::Light => (Theme::Dark, Icon::Moon, "theme-dark"),
     }

@@ -72,11 +72,11 @@ pub fn MoreMenu(props: &MoreMenuProps) -> Html {
 }
 
 fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
-    let MoreMenuProps { options, navigation, speed: tempo, lang, .. } = props;
+    let MoreMenuProps { options, navigation, speed: current_speed, lang, .. } = props;
     let row =
         |icon: Icon, id: &str, msg: Message| more_entry(icon, &word(*lang, id), msg, dispatch);
     let speed = |it: PlaybackSpeed| Button {
-        is_on: it == *tempo,
+        is_on: it == *current_speed,
         ..Button::new(
             transport::speed_text(*lang, it),
             Message::Playback(PlaybackMessage::SetSpeed(it)),

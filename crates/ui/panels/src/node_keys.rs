@@ -46,8 +46,8 @@ fn value_view(open: &ValueView, lang: Lang, dispatch: &Callback<Message>) -> Htm
             <h3>{ &open.key }</h3>
             <p>{ &open.summary }</p>
             <ul tabindex="0">
-                { for open.lines.iter().map(|(place, text)| html! {
-                    <li>if !place.is_empty() { <code>{ place }</code> }<span>{ text }</span></li>
+                { for open.lines.iter().map(|(prefix, text)| html! {
+                    <li>if !prefix.is_empty() { <code>{ prefix }</code> }<span>{ text }</span></li>
                 }) }
             </ul>
             if !open.omitted_note.is_empty() { <p>{ &open.omitted_note }</p> }

@@ -82,7 +82,7 @@ pub(crate) fn Prompt(PromptProps { console, lang }: &PromptProps) -> Html {
 
 /// The choices when a node does not reply: continue without it, or open a shell inside it.
 fn unreachable_choices(choice: &PromptSuggestion, dispatch: &Callback<Message>) -> Html {
-    let go = if choice.resumes_playback {
+    let on_continue = if choice.resumes_playback {
         play(dispatch)
     } else {
         dispatch.reform(|_| Message::Console(ConsoleMessage::Press(PromptKey::AcceptSuggestion)))
@@ -95,7 +95,7 @@ fn unreachable_choices(choice: &PromptSuggestion, dispatch: &Callback<Message>) 
                     { name }
                 </button>
             }
-            <button class="btn pri" onclick={go}>{ &choice.label }</button>
+            <button class="btn pri" onclick={on_continue}>{ &choice.label }</button>
         </div>
     }
 }
@@ -121,8 +121,8 @@ fn enter_container(dispatch: &Callback<Message>, line: String) -> Callback<Mouse
     })
 }
 
-fn hint((key, does): &(&'static str, String)) -> Html {
-    html! { <span><kbd>{ *key }</kbd>{ " " }{ does }</span> }
+fn hint((key, summary): &(&'static str, String)) -> Html {
+    html! { <span><kbd>{ *key }</kbd>{ " " }{ summary }</span> }
 }
 
 #[component]
@@ -207,14 +207,14 @@ fn prompt(text: &str) -> Html {
 }
 
 /// The message for a key pressed in the field, or `None` to leave the key to the browser.
-fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Message> {
+fn key_message(event: &KeyboardEvent, prompt_view: &PromptView) -> Option<Message> {
     if event.is_composing() && !event.ctrl_key() || event.meta_key() || event.alt_key() {
         return None;
     }
     let field = event.target_dyn_into::<HtmlInputElement>()?;
     let line = field.value();
     if event.ctrl_key() {
-        return ctrl_key_message(event, &field, entry);
+        return ctrl_key_message(event, &field, prompt_view);
     }
     Some(match event.key().as_str() {
         "Enter" => {
@@ -224,19 +224,19 @@ fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Message> {
         }
         "ArrowUp" => Message::Console(ConsoleMessage::Press(PromptKey::Older)),
         "ArrowDown" => Message::Console(ConsoleMessage::Press(PromptKey::Newer)),
-        "ArrowRight" if entry.is_searching => {
+        "ArrowRight" if prompt_view.is_searching => {
             Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch))
         }
-        "ArrowRight" if line.is_empty() && !entry.suggested_command.is_empty() => {
-            Message::Console(ConsoleMessage::Input(entry.suggested_command.clone()))
+        "ArrowRight" if line.is_empty() && !prompt_view.suggested_command.is_empty() => {
+            Message::Console(ConsoleMessage::Input(prompt_view.suggested_command.clone()))
         }
-        "Tab" if entry.is_searching => {
+        "Tab" if prompt_view.is_searching => {
             Message::Console(ConsoleMessage::Press(PromptKey::AcceptMatch))
         }
         "Tab" if !event.shift_key() && !line.is_empty() => {
             Message::Console(ConsoleMessage::Press(PromptKey::Complete))
         }
-        "Escape" if entry.is_searching => {
+        "Escape" if prompt_view.is_searching => {
             Message::Console(ConsoleMessage::Press(PromptKey::CancelSearch))
         }
         "Escape" => {
@@ -252,7 +252,7 @@ fn key_message(event: &KeyboardEvent, entry: &PromptView) -> Option<Message> {
 fn ctrl_key_message(
     event: &KeyboardEvent,
     field: &HtmlInputElement,
-    entry: &PromptView,
+    prompt_view: &PromptView,
 ) -> Option<Message> {
     let line = field.value();
     let at = |end: Result<Option<u32>, _>| end.ok().flatten().unwrap_or(0) as usize;
@@ -267,17 +267,17 @@ fn ctrl_key_message(
         }
         "l" => Some(Message::Console(ConsoleMessage::Press(PromptKey::Clear))),
         // A second Ctrl+R with an empty search is left to the browser, which reloads the page.
-        "r" if !(entry.is_searching && line.is_empty()) => {
+        "r" if !(prompt_view.is_searching && line.is_empty()) => {
             Some(Message::Console(ConsoleMessage::Press(PromptKey::Search)))
         }
         key => {
             let key = key.chars().next().filter(|_| key.len() == 1)?;
-            let letters = |units: usize| {
+            let char_count = |units: usize| {
                 String::from_utf16_lossy(&line.encode_utf16().take(units).collect::<Vec<u16>>())
                     .chars()
                     .count()
             };
-            let (line, cursor) = edit(&line, letters(to), key)?;
+            let (line, cursor) = edit(&line, char_count(to), key)?;
             let units: usize = line.chars().take(cursor).map(char::len_utf16).sum();
             field.set_value(&line);
             // This cannot fail: the offset is within the field's text.
@@ -329,9 +329,9 @@ fn send_lines(event: &Event, text: &str, dispatch: &Callback<Message>) -> bool {
         .filter(|_| text.trim_end().contains(['\n', '\r']));
     let Some(field) = field else { return false };
     event.prevent_default();
-    let kept = field.selection_start().ok().flatten().map_or(usize::MAX, |start| start as usize);
+    let cursor = field.selection_start().ok().flatten().map_or(usize::MAX, |start| start as usize);
     let before =
-        String::from_utf16_lossy(&field.value().encode_utf16().take(kept).collect::<Vec<_>>());
+        String::from_utf16_lossy(&field.value().encode_utf16().take(cursor).collect::<Vec<_>>());
     dispatch
         .emit(Message::Project(ProjectMessage::PasteInPrompt { text: text.to_owned(), before }));
     true

@@ -43,13 +43,13 @@ fn buttons(figure: &FigureView, lang: Lang, send: &Callback<FigureMessage>) -> H
     let button = |(index, (label, id)): (usize, (&String, &'static str))| {
         html! { <button {id} class="btn" onclick={send.reform(move |_| FigureMessage::Press(index))}>{ label }</button> }
     };
-    let again = word(lang, "figure-again");
+    let restart_label = word(lang, "figure-again");
     html! {
         <div class="figure-buttons">
             { for figure.buttons.iter().zip(BUTTON_IDS).enumerate().map(button) }
             if let Some(is_needed) = figure.restart {
                 // It keeps its place and the focus when there is nothing to take back.
-                <button class={classes!("btn", "figure-again", (!is_needed).then_some("is-idle"))} aria-label={again.clone()} title={again}
+                <button class={classes!("btn", "figure-again", (!is_needed).then_some("is-idle"))} aria-label={restart_label.clone()} title={restart_label}
                     tabindex={if is_needed { "0" } else { "-1" }} onclick={send.reform(|_| FigureMessage::Restart)}><IconView icon={Icon::Undo} /></button>
             }
         </div>

@@ -23,8 +23,8 @@ pub(super) fn view(parts: &Parts, dispatch: &Callback<Message>) -> Html {
     let (lang, navigation) = (parts.outline.lang, &parts.navigation);
     let (location, action) = match (&*parts.presentation, &*parts.lesson_part) {
         (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, dispatch))),
-        (None, Some(class)) => (
-            position(parts, class, dispatch),
+        (None, Some(lesson_part)) => (
+            position(parts, lesson_part, dispatch),
             parts.screen.has_exits.then(|| open_copy_button(parts, dispatch)),
         ),
         (None, None) => {
@@ -75,14 +75,14 @@ fn open_copy_button(parts: &Parts, dispatch: &Callback<Message>) -> Html {
 #[inline(never)]
 fn position(parts: &Parts, class: &LessonPartView, dispatch: &Callback<Message>) -> Html {
     let challenge = parts.lesson_controls.iter().find_map(|it| it.challenge.as_ref());
-    let lessons = Some(Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
-    let (prefix, title, list, detail) = match (&parts.course.header, &class.assignment, challenge) {
+    let open_lessons = Some(Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
+    let (prefix, title, open_list, detail) = match (&parts.course.header, &class.assignment, challenge) {
         (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.message.clone(), &*it.detail),
         (_, Some(nav), _) => {
             (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.position)
         }
-        (_, _, Some(it)) => (&*it.position, &it.mechanism, lessons, ""),
-        _ => ("", &class.lesson, lessons, &*class.position),
+        (_, _, Some(it)) => (&*it.position, &it.mechanism, open_lessons, ""),
+        _ => ("", &class.lesson, open_lessons, &*class.position),
     };
     let hint = if class.assignment.is_some() { "assignment-back" } else { "lesson-title" };
     let name = html! { <>if !prefix.is_empty() { <span>{ prefix }</span> }<b>{ title }</b></> };
@@ -91,7 +91,7 @@ fn position(parts: &Parts, class: &LessonPartView, dispatch: &Callback<Message>)
             if is_only_lesson(&parts.outline) || !parts.screen.has_exits && class.assignment.is_none() {
                 <p class="lesson-name">{ name }</p>
             } else {
-                <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={filter_messages(dispatch, move |_| list.clone())}>
+                <button class="btn bare lesson-name" title={word(parts.outline.lang, hint)} aria-haspopup="dialog" onclick={filter_messages(dispatch, move |_| open_list.clone())}>
                     { name }<IconView icon={Icon::Down} />
                 </button>
             }
@@ -117,6 +117,7 @@ pub(super) fn More(ScreenProps { parts, .. }: &ScreenProps) -> Html {
     }
 }
 
+/// The More menu's entries for a lesson: the actions of the open step, then a list of the steps.
 #[inline(never)]
 fn step_entries(parts: &Parts, class: &LessonPartView, dispatch: &Callback<Message>) -> Html {
     let lang = parts.outline.lang;

@@ -18,10 +18,10 @@ use yew::prelude::*;
 
 /// The CSS classes that divide the space between the step's picture and its text.
 #[inline(never)]
-pub(super) fn classes(parts: &Parts, class: &LessonPartView) -> Classes {
+pub(super) fn classes(parts: &Parts, lesson_part: &LessonPartView) -> Classes {
     classes!(
         "has-step",
-        match class.body {
+        match lesson_part.body {
             TaskView::Read => "is-reading",
             TaskView::Predict { .. } | TaskView::Poll { can_count: true, .. } => "is-asking",
             TaskView::Watch { .. } => "is-watching",

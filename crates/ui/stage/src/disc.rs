@@ -103,6 +103,7 @@ fn name_half_width(name: &str, face: Typeface) -> f64 {
     width(name, face) / 2.0 + 2.0
 }
 
+/// The SVG path of four corner marks around a selected disc, on a square with the half side `r`.
 fn brackets(r: f64) -> String {
     let c = r - 9.0;
     format!("M-{r} -{c}V-{r}H-{c}M{c} -{r}H{r}V-{c}M{r} {c}V{r}H{c}M-{c} {r}H-{r}V{c}")
@@ -127,14 +128,14 @@ fn mark_view(mark: &DiscMark, radius: f64) -> Html {
         DiscMark::BehindPartition => {
             html! { <circle class="behind" r={(radius + 9.0).to_string()} /> }
         }
-        DiscMark::DropTarget(over) => {
-            html! { <circle class={classes!("takes", over.then_some("over"))} r={(radius + 9.0).to_string()} /> }
+        DiscMark::DropTarget(is_hovered) => {
+            html! { <circle class={classes!("takes", is_hovered.then_some("over"))} r={(radius + 9.0).to_string()} /> }
         }
         DiscMark::SecondRing => {
             html! { <circle class="second" r={(radius - 4.0).max(radius / 2.0).to_string()} /> }
         }
-        DiscMark::Vote(path, counted) => {
-            html! { <path class={classes!("vote", counted.then_some("counted"))} d={path.clone()} /> }
+        DiscMark::Vote(path, is_counted) => {
+            html! { <path class={classes!("vote", is_counted.then_some("counted"))} d={path.clone()} /> }
         }
     }
 }

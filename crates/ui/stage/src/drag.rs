@@ -48,11 +48,11 @@ enum DragState {
     DragsBoundary(u16, i16),
 }
 
-/// The number of slots from `slot` to the angle of a point, clockwise. Of the two ways round, it is the one nearer to `last`.
-fn slots_to(stage: &Stage, slot: u16, at: Point, last: i16) -> i16 {
-    let (center, last) = (stage.ring.center, f64::from(last) * angle_of(1));
+/// The number of slots from `slot` to the angle of a point, clockwise. It takes the way nearer to `last_offset`.
+fn slots_to(stage: &Stage, slot: u16, at: Point, last_offset: i16) -> i16 {
+    let (center, last_offset) = (stage.ring.center, f64::from(last_offset) * angle_of(1));
     let angle = (at.x - center.x).atan2(center.y - at.y).to_degrees() - angle_of(slot);
-    ((last + (angle - last + 180.0).rem_euclid(360.0) - 180.0) / angle_of(1)) as i16
+    ((last_offset + (angle - last_offset + 180.0).rem_euclid(360.0) - 180.0) / angle_of(1)) as i16
 }
 
 /// Whether a point of the band is on a boundary. The middle third of a short arc still drags that arc.
@@ -74,11 +74,11 @@ impl DragState {
         let replica =
             stage.disc_at(at).filter(|it| it.count.is_none() && replicas.contains(&it.ix));
         match (stage.slot_handle_at(at), replica) {
-            (Some(grip), _) => match boundaries.iter().find(|it| is_on_boundary(stage, it, at)) {
-                Some(boundary) if grip.key.is_none() => {
+            (Some(handle), _) => match boundaries.iter().find(|it| is_on_boundary(stage, it, at)) {
+                Some(boundary) if handle.key.is_none() => {
                     DragState::PressedBoundary(at, boundary.slot)
                 }
-                _ => DragState::Pressed(at, grip),
+                _ => DragState::Pressed(at, handle),
             },
             (None, Some(disc)) => DragState::PressedReplica(at, disc.ix),
             (None, None) => DragState::Nothing,
@@ -96,8 +96,8 @@ impl DragState {
     fn moved(&mut self, stage: &Stage, to: Point) -> Vec<Message> {
         let mut messages = Vec::new();
         match self.clone() {
-            DragState::Pressed(from, grip) if MIN_DRAG < from.distance(to) => {
-                messages.push(grip.select_message(true));
+            DragState::Pressed(from, handle) if MIN_DRAG < from.distance(to) => {
+                messages.push(handle.select_message(true));
                 *self = DragState::DragsSlots(None);
             }
             DragState::PressedReplica(from, replica) if MIN_DRAG < from.distance(to) => {
@@ -171,24 +171,24 @@ pub(crate) fn use_ring_drag(
     let state = use_mut_ref(DragState::default);
     let (drag, boundaries) = (drag.clone(), use_boundaries(data));
     let at = use_state_eq(Point::default);
-    let place = {
+    let stage_point = {
         let (layer, width) = (layer.clone(), stage.width);
         Rc::new(move |x: i32, y: i32| browser::point_on(&layer, width, x, y))
     };
     let down = {
-        let (state, place, stage) = (state.clone(), place.clone(), stage.clone());
+        let (state, stage_point, stage) = (state.clone(), stage_point.clone(), stage.clone());
         Callback::from(move |event: PointerEvent| {
-            let point = place(event.client_x(), event.client_y());
-            let free = event.is_primary() && event.button() == 0 && !stage.drawing;
+            let point = stage_point(event.client_x(), event.client_y());
+            let can_drag = event.is_primary() && event.button() == 0 && !stage.drawing;
             let pressed = DragState::pressed(&stage, &drag.replicas, &boundaries, point);
-            *state.borrow_mut() = if free { pressed } else { DragState::Nothing };
+            *state.borrow_mut() = if can_drag { pressed } else { DragState::Nothing };
         })
     };
     let on_move = {
-        let (state, place, stage) = (state.clone(), place.clone(), stage.clone());
+        let (state, stage_point, stage) = (state.clone(), stage_point.clone(), stage.clone());
         let (layer, at, dispatch) = (layer.clone(), at.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
-            let point = place(event.client_x(), event.client_y());
+            let point = stage_point(event.client_x(), event.client_y());
             let messages = state.borrow_mut().moved(&stage, point);
             if let Some(element) = layer.cast::<Element>().filter(|_| state.borrow().is_dragging())
             {
@@ -199,11 +199,11 @@ pub(crate) fn use_ring_drag(
             messages.into_iter().for_each(|message| dispatch.emit(message));
         })
     };
-    let [up, cancel] = [true, false].map(|drops| {
-        let (state, place, stage) = (state.clone(), place.clone(), stage.clone());
+    let [up, cancel] = [true, false].map(|is_drop| {
+        let (state, stage_point, stage) = (state.clone(), stage_point.clone(), stage.clone());
         let dispatch = dispatch.clone();
         Callback::from(move |event: PointerEvent| {
-            let point = drops.then(|| place(event.client_x(), event.client_y()));
+            let point = is_drop.then(|| stage_point(event.client_x(), event.client_y()));
             let message = state.borrow_mut().released(&stage, point);
             message.into_iter().for_each(|message| dispatch.emit(message));
         })
@@ -211,15 +211,15 @@ pub(crate) fn use_ring_drag(
     // Memoised per stage, so that the layer below the packets is not rendered on every frame.
     let press = use_callback(
         (stage.clone(), dispatch.clone()),
-        move |(event, grip): (Option<MouseEvent>, SlotHandle), (stage, dispatch)| {
+        move |(event, handle): (Option<MouseEvent>, SlotHandle), (stage, dispatch)| {
             if std::mem::take(&mut *state.borrow_mut()) == DragState::Dropped {
                 return;
             }
             // A click that was not made by a pointer has no position.
             let event = event.filter(|event| event.detail() != 0);
-            let there = event.map(|event| place(event.client_x(), event.client_y()));
-            let grip = there.and_then(|point| stage.slot_handle_at(point)).unwrap_or(grip);
-            dispatch.emit(grip.select_message(false));
+            let click_point = event.map(|event| stage_point(event.client_x(), event.client_y()));
+            let handle = click_point.and_then(|point| stage.slot_handle_at(point)).unwrap_or(handle);
+            dispatch.emit(handle.select_message(false));
         },
     );
     DragHandlers { down, on_move, up, cancel, press, at: *at }

@@ -38,11 +38,11 @@ pub fn EmbedDialog(props: &EmbedDialogProps) -> Html {
     let close = use_node_ref();
     use_focus(&close);
     let (export, progress) = use_picture_export(frames);
-    let on_picture = export.reform(|(format, moves)| Export::Picture(format, moves));
+    let on_picture = export.reform(|(format, is_animated)| Export::Picture(format, is_animated));
     // The picture that belongs to a figure's snippet is its still.
     let is_figure = embed.buttons.is_some();
-    let on_snippet_picture = export.reform(move |(format, moves): (_, bool)| {
-        if is_figure && !moves { Export::Still } else { Export::Picture(format, moves) }
+    let on_snippet_picture = export.reform(move |(format, is_animated): (_, bool)| {
+        if is_figure && !is_animated { Export::Still } else { Export::Picture(format, is_animated) }
     });
     let preview = use_debounced(embed.preview.clone());
     html! {
@@ -171,10 +171,10 @@ fn buttons_field(embed: &EmbedView, lang: Lang, dispatch: &Callback<Message>) ->
 }
 
 fn pictures(
-    can_move: bool,
+    can_animate: bool,
     progress: &ExportProgress,
     lang: Lang,
-    ask: &Callback<(PictureFormat, bool)>,
+    on_picture: &Callback<(PictureFormat, bool)>,
 ) -> Html {
     const ALL: [(&str, PictureFormat, bool); 4] = [
         ("picture-png", PictureFormat::Png, false),
@@ -184,7 +184,7 @@ fn pictures(
     ];
     let description = match progress {
         ExportProgress::Idle => {
-            word(lang, if can_move { "picture-says" } else { "picture-no-failure" })
+            word(lang, if can_animate { "picture-says" } else { "picture-no-failure" })
         }
         ExportProgress::Busy(_) => word(lang, "picture-busy"),
         ExportProgress::Saved(name) => {
@@ -197,13 +197,13 @@ fn pictures(
             <h3>{ word(lang, "picture-title") }</h3>
             <p class="sec" role="status">
                 { &description }
-                if let ExportProgress::Busy(done) = progress {
-                    <progress max="100" value={done.to_string()} aria-hidden="true" />
+                if let ExportProgress::Busy(percent) = progress {
+                    <progress max="100" value={percent.to_string()} aria-hidden="true" />
                 }
             </p>
             <p class="row-of">
-                { for ALL.into_iter().filter(|(.., moves)| can_move || !moves).map(|(id, format, moves)| html! {
-                    <button class="btn" onclick={ask.reform(move |_| (format, moves))}>{ word(lang, id) }</button>
+                { for ALL.into_iter().filter(|(.., is_animated)| can_animate || !is_animated).map(|(id, format, is_animated)| html! {
+                    <button class="btn" onclick={on_picture.reform(move |_| (format, is_animated))}>{ word(lang, id) }</button>
                 }) }
             </p>
         </>

@@ -61,16 +61,16 @@ fn listen() {
 }
 
 fn on_event(event: Event) {
-    let stays = |x: i32, y: i32| {
-        let moved: &PointerEvent = event.unchecked_ref();
-        (moved.client_x() - x).abs().max((moved.client_y() - y).abs()) <= MAX_DRIFT_PX
+    let is_near = |x: i32, y: i32| {
+        let pointer: &PointerEvent = event.unchecked_ref();
+        (pointer.client_x() - x).abs().max((pointer.client_y() - y).abs()) <= MAX_DRIFT_PX
     };
     let cancel = || {
         event.prevent_default();
         event.stop_propagation();
     };
     STATE.with_borrow_mut(|state| match (&*state, event.type_().as_str()) {
-        (PressState::Holding { x, y, .. }, "pointermove") if stays(*x, *y) => {}
+        (PressState::Holding { x, y, .. }, "pointermove") if is_near(*x, *y) => {}
         (PressState::Fired | PressState::Released { .. }, "pointermove") => {}
         (PressState::Fired, "contextmenu") => cancel(),
         (PressState::Fired, "pointerup") => {

@@ -112,9 +112,9 @@ fn use_menu_focus(frame: &NodeRef, name: &str) {
 }
 
 fn take_focus(frame: &NodeRef) {
-    if let Some(card) = frame.cast::<HtmlElement>() {
+    if let Some(menu) = frame.cast::<HtmlElement>() {
         // If this fails, the buttons can still be clicked.
-        let _ = card.focus();
+        let _ = menu.focus();
     }
 }
 
@@ -122,10 +122,10 @@ fn key_handler(
     frame: &NodeRef,
     menu: &NodeMenu,
     dispatch: &Callback<Message>,
-    act: &Callback<Message>,
+    close_and_send: &Callback<Message>,
 ) -> Callback<KeyboardEvent> {
     let (frame, shortcuts) = (frame.clone(), menu.shortcuts.clone());
-    let (dispatch, act) = (dispatch.clone(), act.clone());
+    let (dispatch, close_and_send) = (dispatch.clone(), close_and_send.clone());
     Callback::from(move |event: KeyboardEvent| {
         match event.key().as_str() {
             // No item has the focus yet: the first press focuses one, and the second activates it.
@@ -135,10 +135,10 @@ fn key_handler(
             "Escape" => dispatch.emit(Message::Selection(SelectionMessage::CloseMenu)),
             _ => match shortcuts
                 .iter()
-                .find(|(own, _)| own.eq_ignore_ascii_case(&keyboard::name(&event)))
+                .find(|(shortcut, _)| shortcut.eq_ignore_ascii_case(&keyboard::name(&event)))
             {
                 Some((_, message)) if event.alt_key() && !event.ctrl_key() && !event.meta_key() => {
-                    act.emit(message.clone())
+                    close_and_send.emit(message.clone())
                 }
                 _ => return,
             },
@@ -158,15 +158,15 @@ fn is_target(event: &KeyboardEvent, frame: &NodeRef) -> bool {
 pub(super) fn step(frame: &NodeRef, by: i32) {
     let buttons = frame
         .cast::<HtmlElement>()
-        .and_then(|card| card.query_selector_all("button:not(.command-preview *)").ok());
+        .and_then(|menu| menu.query_selector_all("button:not(.command-preview *)").ok());
     let Some(buttons) = buttons else { return };
     let active = web_sys::window().and_then(|window| window.document()?.active_element());
     let count = buttons.length() as i32;
-    let has_it = |nth: &i32| {
+    let has_focus = |nth: &i32| {
         let button = buttons.item(nth.unsigned_abs());
         button.is_some_and(|button| active.as_ref().is_some_and(|active| **active == button))
     };
-    let next = match (0..count).find(has_it) {
+    let next = match (0..count).find(has_focus) {
         Some(nth) => (nth + by).rem_euclid(count),
         None if 0 < by => 0,
         None => count - 1,

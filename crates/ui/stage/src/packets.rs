@@ -63,19 +63,19 @@ pub(crate) fn PacketShapes(
     }
 }
 
-/// A focusable packet that opens its menu when pressed. Only the `first` is a tab stop.
+/// A focusable packet that opens its menu when pressed. Only the first one is a tab stop.
 fn focusable_packet(
     packet: &Flight,
-    first: bool,
-    on_point: &Callback<ActiveTarget>,
+    is_first: bool,
+    on_hover: &Callback<ActiveTarget>,
     on_open: &Callback<u64>,
 ) -> Html {
     let id = packet.id;
     let focus =
-        on_point.reform(move |_: FocusEvent| Some((TooltipTarget::Packet(id), TipTrigger::Focus)));
-    let blur = on_point.reform(|_: FocusEvent| None);
+        on_hover.reform(move |_: FocusEvent| Some((TooltipTarget::Packet(id), TipTrigger::Focus)));
+    let blur = on_hover.reform(|_: FocusEvent| None);
     let open = on_open.reform(move |_: MouseEvent| id);
-    let press = {
+    let on_key = {
         let on_open = on_open.clone();
         Callback::from(move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
@@ -88,13 +88,13 @@ fn focusable_packet(
         })
     };
     html! {
-        <g key={id} class="flight resting" role="button" tabindex={if first { "0" } else { "-1" }} aria-label={packet.title.clone()}
-            onfocus={focus} onblur={blur} onclick={open} onkeydown={press}>{ flight(packet) }</g>
+        <g key={id} class="flight resting" role="button" tabindex={if is_first { "0" } else { "-1" }} aria-label={packet.title.clone()}
+            onfocus={focus} onblur={blur} onclick={open} onkeydown={on_key}>{ flight(packet) }</g>
     }
 }
 
-fn svg_transform(at: Point, turn: f64) -> String {
-    if turn == 0.0 { at.translate() } else { format!("{} rotate({turn:.0})", at.translate()) }
+fn svg_transform(at: Point, degrees: f64) -> String {
+    if degrees == 0.0 { at.translate() } else { format!("{} rotate({degrees:.0})", at.translate()) }
 }
 
 fn key(ghost: &ArrivedPacket) -> String {
@@ -102,13 +102,13 @@ fn key(ghost: &ArrivedPacket) -> String {
 }
 
 fn flight_path(flight: &Flight) -> Html {
-    let quiet = if flight.glyph.is_routine() { "quiet" } else { "live" };
+    let tone = if flight.glyph.is_routine() { "quiet" } else { "live" };
     html! {
         <g key={flight.id}>
-            <path class={classes!("ch", "ahead", quiet)} d={flight.path_ahead.clone()} />
-            <path class={classes!("ch", quiet)} d={flight.path_behind.clone()} />
+            <path class={classes!("ch", "ahead", tone)} d={flight.path_ahead.clone()} />
+            <path class={classes!("ch", tone)} d={flight.path_behind.clone()} />
             if let Some(tip) = &flight.arrowhead {
-                <path class={classes!("ch", quiet)} d="M-7-5 0 0-7 5" transform={tip.clone()} />
+                <path class={classes!("ch", tone)} d="M-7-5 0 0-7 5" transform={tip.clone()} />
             }
         </g>
     }

@@ -39,23 +39,23 @@ pub(super) enum Export {
 /// Returns a callback that starts an export, and the state of the last export.
 #[hook]
 pub(super) fn use_picture_export(
-    reel: &Shared<Option<PictureFrames>>,
+    frames: &Shared<Option<PictureFrames>>,
 ) -> (Callback<Export>, ExportProgress) {
     let state = use_state_eq(|| ExportProgress::Idle);
-    let wanted = use_mut_ref(|| None::<PictureFormat>);
+    let pending_format = use_mut_ref(|| None::<PictureFormat>);
     {
-        let (wanted, state) = (wanted.clone(), state.setter());
-        use_effect_with(reel.clone(), move |reel| {
-            let (Some(format), reel) = (wanted.take(), reel.clone()) else { return };
+        let (pending_format, state) = (pending_format.clone(), state.setter());
+        use_effect_with(frames.clone(), move |frames| {
+            let (Some(format), frames) = (pending_format.take(), frames.clone()) else { return };
             spawn_local(async move {
-                let tell = |done| state.set(ExportProgress::Busy(done));
-                let saved = save((*reel).as_ref(), format, tell).await;
+                let on_progress = |percent| state.set(ExportProgress::Busy(percent));
+                let saved = save((*frames).as_ref(), format, on_progress).await;
                 state.set(saved.map_or(ExportProgress::Failed, ExportProgress::Saved));
             });
         });
     }
-    let (now, dispatch) = ((*state).clone(), use_dispatch());
-    let ask = Callback::from(move |export| {
+    let (progress, dispatch) = ((*state).clone(), use_dispatch());
+    let start_export = Callback::from(move |export| {
         let (format, message) = match export {
             Export::Picture(format, is_animated) => {
                 (format, Message::Share(ShareMessage::ExportPicture { is_animated }))
@@ -63,55 +63,55 @@ pub(super) fn use_picture_export(
             Export::Still => (PictureFormat::Svg, Message::Share(ShareMessage::SaveStill)),
         };
         if !matches!(*state, ExportProgress::Busy(_)) {
-            wanted.replace(Some(format));
+            pending_format.replace(Some(format));
             state.set(ExportProgress::Busy(0));
             dispatch.emit(message);
         }
     });
-    (ask, now)
+    (start_export, progress)
 }
 
-/// Renders and downloads the picture, passing the progress in percent to `tell`. Returns the file's name.
+/// Renders and downloads the picture, passing the progress in percent to `on_progress`. Returns the file's name.
 async fn save(
-    reel: Option<&PictureFrames>,
+    captured: Option<&PictureFrames>,
     format: PictureFormat,
-    tell: impl Fn(usize),
+    on_progress: impl Fn(usize),
 ) -> Option<String> {
-    let reel = reel?;
+    let captured = captured?;
     // The share of the progress that rendering takes: most of a GIF's time goes into rasterising.
-    let drawing = if format == PictureFormat::Gif { 20 } else { 100 };
-    let mut print = RenderedFrames::new(reel);
-    let unseen = web_sys::window()?.document()?.create_element("div").ok()?;
-    for (nth, shot) in reel.frames.iter().enumerate() {
-        let props = still::props(reel, shot);
-        let drawn = yew::Renderer::<FrameView>::with_root_and_props(unseen.clone(), props).render();
+    let render_percent = if format == PictureFormat::Gif { 20 } else { 100 };
+    let mut rendered = RenderedFrames::new(captured);
+    let detached_root = web_sys::window()?.document()?.create_element("div").ok()?;
+    for (nth, frame) in captured.frames.iter().enumerate() {
+        let props = still::props(captured, frame);
+        let renderer = yew::Renderer::<FrameView>::with_root_and_props(detached_root.clone(), props).render();
         yield_to_browser().await;
-        print.add(shot, &unseen.inner_html());
-        drawn.destroy();
-        tell(drawing * nth / reel.frames.len());
+        rendered.add(frame, &detached_root.inner_html());
+        renderer.destroy();
+        on_progress(render_percent * nth / captured.frames.len());
     }
-    let (bytes, extension, is) = match format {
-        PictureFormat::Svg => (print.svg().into_bytes(), "svg", "image/svg+xml"),
-        PictureFormat::Png => (picture::png(&print.svg()).await?, "png", "image/png"),
+    let (bytes, extension, mime_type) = match format {
+        PictureFormat::Svg => (rendered.svg().into_bytes(), "svg", "image/svg+xml"),
+        PictureFormat::Png => (picture::png(&rendered.svg()).await?, "png", "image/png"),
         PictureFormat::Gif => {
-            let (mut gif, count) = (print.gif(), print.stills().len());
-            for (nth, (svg, lasts)) in print.stills().enumerate() {
-                gif.add(picture::pixels(&svg, still::SIZE).await?, lasts);
-                tell(drawing + (100 - drawing) * nth / count);
+            let (mut gif, count) = (rendered.gif(), rendered.stills().len());
+            for (nth, (svg, duration_ms)) in rendered.stills().enumerate() {
+                gif.add(picture::pixels(&svg, still::SIZE).await?, duration_ms);
+                on_progress(render_percent + (100 - render_percent) * nth / count);
             }
             (gif.finish(), "gif", "image/gif")
         }
     };
-    let still = reel.still.as_ref().map(|it| it.file.clone());
+    let still = captured.still.as_ref().map(|it| it.file.clone());
     let name = still.unwrap_or_else(|| format!("{PICTURE_FILE_STEM}.{extension}"));
-    transfer::save_picture(&name, &bytes, is);
+    transfer::save_picture(&name, &bytes, mime_type);
     Some(name)
 }
 
 /// Yields to the browser's event loop.
 async fn yield_to_browser() {
-    let later = Promise::new(&mut |go_on, _| {
-        Timeout::new(0, move || _ = go_on.call0(&JsValue::NULL)).forget();
+    let later = Promise::new(&mut |resolve, _| {
+        Timeout::new(0, move || _ = resolve.call0(&JsValue::NULL)).forget();
     });
     // The promise is never rejected.
     let _ = JsFuture::from(later).await;

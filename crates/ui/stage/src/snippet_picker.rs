@@ -66,11 +66,11 @@ fn select(event: FocusEvent) {
 
 /// The button for a step that must come before pasting: creating a CodePen or saving a picture.
 fn preparation_button(
-    first: &SnippetPreparation,
+    preparation: &SnippetPreparation,
     lang: Lang,
     on_picture: &Callback<(PictureFormat, bool)>,
 ) -> Html {
-    match first {
+    match preparation {
         SnippetPreparation::Nothing => html! {},
         // CodePen requires a form post. Nothing is sent until the button is pressed.
         SnippetPreparation::CodePen(pen) => html! {
@@ -79,8 +79,8 @@ fn preparation_button(
                 <button class="btn">{ word(lang, "article-pen") }</button>
             </form>
         },
-        &SnippetPreparation::Picture(moves) => {
-            let save = on_picture.reform(move |_: MouseEvent| (PictureFormat::Svg, moves));
+        &SnippetPreparation::Picture(is_animated) => {
+            let save = on_picture.reform(move |_: MouseEvent| (PictureFormat::Svg, is_animated));
             html! { <p class="row-of"><button class="btn" onclick={save}>{ word(lang, "article-picture") }</button></p> }
         }
     }

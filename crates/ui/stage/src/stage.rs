@@ -44,49 +44,49 @@ pub struct StageViewProps {
     pub lang: Lang,
 }
 
-/// The stage. From bottom to top: the ring, keys, replication links, partition walls, packet paths, nodes, packets and
+/// The stage. From bottom to top: the ring, keys, replication links, partition lines, packet paths, nodes, packets and
 /// labels.
 #[component]
 pub fn StageView(props: &StageViewProps) -> Html {
     let StageViewProps { stage, packets, data, node_drag, can_find_key, action_count, lang } =
         props;
     let dispatch = use_dispatch();
-    let (on_point, tip) = use_tip(stage, packets, *action_count);
+    let (on_hover, tooltip) = use_tip(stage, packets, *action_count);
     let layer = use_node_ref();
     let drag = use_ring_drag(&layer, stage, data, node_drag, &dispatch);
-    let fold =
+    let collapse_shard =
         dispatch.reform(|_: MouseEvent| Message::Selection(SelectionMessage::ExpandShard(None)));
     let focused = use_state_eq(FocusedBoundary::default);
-    let opened = use_state_eq(|| None::<u64>);
+    let menu_packet_id = use_state_eq(|| None::<u64>);
     let on_open = {
-        let opened = opened.clone();
-        Callback::from(move |id| opened.set(Some(id)))
+        let menu_packet_id = menu_packet_id.clone();
+        Callback::from(move |id| menu_packet_id.set(Some(id)))
     };
     let on_close = {
-        let opened = opened.clone();
-        Callback::from(move |()| opened.set(None))
+        let menu_packet_id = menu_packet_id.clone();
+        Callback::from(move |()| menu_packet_id.set(None))
     };
-    let chosen =
-        packets.flights.iter().find(|flight| packets.is_paused && Some(flight.id) == *opened);
-    let card = stage.slot_selection.as_ref().and_then(|hand| hand.card.as_ref());
-    let carried = stage.slot_selection.as_ref().filter(|hand| hand.card.is_none());
+    let menu_packet =
+        packets.flights.iter().find(|flight| packets.is_paused && Some(flight.id) == *menu_packet_id);
+    let card = stage.slot_selection.as_ref().and_then(|selection| selection.card.as_ref());
+    let dragged_slots = stage.slot_selection.as_ref().filter(|selection| selection.card.is_none());
     html! {
         <>
-        <svg class={classes!("stage-svg", carried.is_some().then_some("carrying"))} ref={layer} role="group"
+        <svg class={classes!("stage-svg", dragged_slots.is_some().then_some("carrying"))} ref={layer} role="group"
             width={stage.width.to_string()} height={stage.height.to_string()} aria-label={stage.aria_label.clone()}
             onpointerdown={drag.down} onpointermove={drag.on_move} onpointerup={drag.up}
             onpointercancel={drag.cancel}>
-            <rect class="ground" width="100%" height="100%" onclick={fold} />
-            <ArcLayer {stage} on_hover={&on_point} on_slot_press={&drag.press} />
+            <rect class="ground" width="100%" height="100%" onclick={collapse_shard} />
+            <ArcLayer {stage} on_hover={&on_hover} on_slot_press={&drag.press} />
             <KeyLayer {data} can_find={can_find_key} covered={stage.drawing} />
-            <LinkLayer {stage} on_hover={&on_point} on_slot_press={&drag.press} />
+            <LinkLayer {stage} on_hover={&on_hover} on_slot_press={&drag.press} />
             <Boundaries {data} focused={focused.clone()} on_slot_press={drag.press} />
             <PacketPaths {packets} />
             { for stage.discs.iter().map(|disc| {
-                html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_hover={&on_point} /> }
+                html! { <DiscView key={disc.ix.0} disc={disc.clone()} on_hover={&on_hover} /> }
             }) }
             <ReplicaTargets {stage} drag={node_drag} at={drag.at} />
-            <PacketShapes {packets} on_hover={&on_point} {on_open} />
+            <PacketShapes {packets} on_hover={&on_hover} {on_open} />
             // Hidden from screen readers, because tooltips and ARIA labels have the same text.
             <g class="labels" aria-hidden="true"><KeyLabels {data} /><Labels {stage} /></g>
             if stage.drawing {
@@ -94,16 +94,16 @@ pub fn StageView(props: &StageViewProps) -> Html {
             }
         </svg>
         <ReplicaHint {stage} drag={node_drag} at={drag.at} />
-        if let Some(flight) = chosen {
+        if let Some(flight) = menu_packet {
             <PacketMenu flight={flight.clone()} {on_close} />
         } else if focused.is_some() {
-            <DragLabel text={carried.map_or_else(|| word(*lang, "boundary.keys"), |it| it.drag_label.clone())} at={stage.ring.center} width={stage.width} />
-        } else if let Some(hand) = carried {
-            <DragLabel text={hand.drag_label.clone()} at={drag.at} width={stage.width} />
+            <DragLabel text={dragged_slots.map_or_else(|| word(*lang, "boundary.keys"), |it| it.drag_label.clone())} at={stage.ring.center} width={stage.width} />
+        } else if let Some(selection) = dragged_slots {
+            <DragLabel text={selection.drag_label.clone()} at={drag.at} width={stage.width} />
         } else if let Some(card) = card {
             <SlotCard card={card.clone()} is_key_by_key={node_drag.is_key_by_key} lang={*lang} />
         } else {
-            { tip }
+            { tooltip }
         }
         </>
     }
@@ -134,7 +134,7 @@ fn ArcLayer(LayerProps { stage, on_hover: on_point, on_slot_press: on_grip }: &L
     }
 }
 
-/// The links, walls and client, between the keys and the packets. They are rendered again only when the stage changes.
+/// The links, partition lines and client, between keys and packets. Rendered again only when the stage changes.
 #[component]
 fn LinkLayer(
     LayerProps { stage, on_hover: on_point, on_slot_press: on_grip }: &LayerProps,
@@ -180,11 +180,11 @@ fn LinkLayer(
 }
 
 fn slot_press_handler(
-    on_grip: &Callback<(Option<MouseEvent>, SlotHandle)>,
+    on_slot_press: &Callback<(Option<MouseEvent>, SlotHandle)>,
     slot: u16,
     key: Option<String>,
 ) -> Callback<Option<MouseEvent>> {
-    on_grip.reform(move |event| (event, SlotHandle { slot, key: key.clone() }))
+    on_slot_press.reform(move |event| (event, SlotHandle { slot, key: key.clone() }))
 }
 
 /// Defines one hatch pattern per shard colour, for slots that no node serves and for failed nodes.
@@ -208,7 +208,7 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
     let width = width.to_string();
     let [inner, outer] = arc.edges.clone();
     let class = classes!("arc", arc.hue);
-    let why = if arc.service == ArcService::Delayed { "held" } else { "refused" };
+    let edge_class = if arc.service == ArcService::Delayed { "held" } else { "refused" };
     match arc.service {
         ArcService::Served => {
             html! { <path {class} d={arc.path.clone()} stroke-width={width} /> }
@@ -216,7 +216,7 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
         ArcService::Refused | ArcService::Delayed => html! {
             <>
                 <path {class} d={arc.path.clone()} stroke-width={width} />
-                <path class={classes!("arc-edge", why)} d={inner} />
+                <path class={classes!("arc-edge", edge_class)} d={inner} />
             </>
         },
         ArcService::Silent => html! {
@@ -237,8 +237,8 @@ fn arc_view(arc: &Arc, width: f64) -> Html {
     }
 }
 
-fn slot_connector_view(stem: &SlotConnector) -> Html {
-    html! { <path class={classes!("stem", stem.hue)} d={stem.path.clone()} /> }
+fn slot_connector_view(connector: &SlotConnector) -> Html {
+    html! { <path class={classes!("stem", connector.hue)} d={connector.path.clone()} /> }
 }
 
 fn key_view(key: &KeyTick) -> Html {
@@ -250,24 +250,24 @@ fn key_view(key: &KeyTick) -> Html {
     }
 }
 
-fn replication_line_view(rail: &ReplicationLine) -> Html {
-    let class = classes!("rails", rail.cut_at.map(|_| "cut"));
+fn replication_line_view(line: &ReplicationLine) -> Html {
+    let class = classes!("rails", line.cut_at.map(|_| "cut"));
     html! {
         <>
-            { for rail.paths.iter().map(|path| html! { <path class="reach" d={path.clone()} /> }) }
-            { for rail.paths.iter().map(|path| html! { <path class={class.clone()} d={path.clone()} /> }) }
-            if let Some(at) = rail.cut_at {
+            { for line.paths.iter().map(|path| html! { <path class="reach" d={path.clone()} /> }) }
+            { for line.paths.iter().map(|path| html! { <path class={class.clone()} d={path.clone()} /> }) }
+            if let Some(at) = line.cut_at {
                 <path class="cross" transform={at.translate()} d="M-5-5 5 5M5-5-5 5" />
             }
         </>
     }
 }
 
-fn partition_line_view(wall: &PartitionLine) -> Html {
+fn partition_line_view(line: &PartitionLine) -> Html {
     html! {
         <>
-            <path class={wall.class} d={wall.path.clone()} />
-            { for wall.arrows.iter().map(|arrow| {
+            <path class={line.class} d={line.path.clone()} />
+            { for line.arrows.iter().map(|arrow| {
                 let class = classes!("way", (!arrow.open).then_some("shut"));
                 html! {
                     <>
@@ -279,7 +279,7 @@ fn partition_line_view(wall: &PartitionLine) -> Html {
                     </>
                 }
             }) }
-            { for wall.crosses.iter().map(|at| html! {
+            { for line.crosses.iter().map(|at| html! {
                 <path class="cross" transform={at.translate()} d="M-6-6 6 6M6-6-6 6" />
             }) }
         </>

@@ -23,7 +23,7 @@ pub(crate) enum TooltipTarget {
     Key(usize),
     /// A replication link.
     ReplicationLine(usize),
-    /// The wall that represents a network rule, such as a partition.
+    /// The line that represents a network rule, such as a partition.
     PartitionLine(usize),
     /// The client.
     Client,
@@ -79,14 +79,14 @@ pub(crate) fn WithTooltip(props: &WithTooltipProps) -> Html {
         children,
     } = props;
     let target = *target;
-    let on = |by: TipTrigger| on_hover.reform(move |()| Some((target, by)));
-    let off = on_hover.reform(|()| None);
-    let (over, focus) = (on(TipTrigger::Pointer), on(TipTrigger::Focus));
-    let (out, blur) = (off.clone(), off);
+    let start_hover = |by: TipTrigger| on_hover.reform(move |()| Some((target, by)));
+    let end_hover = on_hover.reform(|()| None);
+    let (over, focus) = (start_hover(TipTrigger::Pointer), start_hover(TipTrigger::Focus));
+    let (out, blur) = (end_hover.clone(), end_hover);
     let press = on_press.clone().filter(|_| !covered);
     let click = press.clone().map(|press| press.reform(Some));
     let role = if press.is_some() { "button" } else { "img" };
-    let key = Callback::from(move |event: KeyboardEvent| {
+    let on_key = Callback::from(move |event: KeyboardEvent| {
         let Some(press) = press.as_ref().filter(|_| matches!(event.key().as_str(), "Enter" | " "))
         else {
             return step_among(&event, ".explained", false);
@@ -95,9 +95,9 @@ pub(crate) fn WithTooltip(props: &WithTooltipProps) -> Html {
         event.stop_propagation();
         press.emit(None);
     });
-    let reached = if *is_tab_stop { "0" } else { "-1" };
+    let tab_index = if *is_tab_stop { "0" } else { "-1" };
     html! {
-        <g class={classes!("explained", is_draggable.then_some("grip"))} {role} tabindex={(!covered).then_some(reached)} aria-label={aria_label.clone()} onclick={click} onkeydown={key}
+        <g class={classes!("explained", is_draggable.then_some("grip"))} {role} tabindex={(!covered).then_some(tab_index)} aria-label={aria_label.clone()} onclick={click} onkeydown={on_key}
             onpointermove={move |event: PointerEvent| if has_moved(&event) { over.emit(()) }} onpointerleave={move |_: PointerEvent| out.emit(())}
             onfocus={move |_: FocusEvent| focus.emit(())} onblur={move |_: FocusEvent| blur.emit(())}>
             { children.clone() }
@@ -109,48 +109,48 @@ pub(crate) fn WithTooltip(props: &WithTooltipProps) -> Html {
 type TipState = (TooltipTarget, TipTrigger, u64);
 
 /// Returns the callback to which items report hover and focus, and the current item's tooltip. The tooltip is hidden
-/// when its item disappears or when `acts`, the number of user actions, changes.
+/// when its item disappears or when `action_count`, the number of user actions, changes.
 #[hook]
 pub(crate) fn use_tip(
     stage: &Stage,
     packets: &Packets,
-    acts: u64,
+    action_count: u64,
 ) -> (Callback<ActiveTarget>, Html) {
-    let pointed = use_state_eq(|| None::<TipState>);
-    let known = use_mut_ref(|| acts);
-    let told = use_mut_ref(|| None::<(TooltipTarget, u64)>);
-    let place = use_mut_ref(|| None::<(TipState, (f64, f64))>);
-    *known.borrow_mut() = acts;
-    let set = pointed.setter();
-    let on_point = use_callback((), move |now: ActiveTarget, ()| {
-        let acts = *known.borrow();
-        if let Some((what, by)) = now {
+    let active = use_state_eq(|| None::<TipState>);
+    let known = use_mut_ref(|| action_count);
+    let last_shown = use_mut_ref(|| None::<(TooltipTarget, u64)>);
+    let first_position = use_mut_ref(|| None::<(TipState, (f64, f64))>);
+    *known.borrow_mut() = action_count;
+    let set = active.setter();
+    let on_hover = use_callback((), move |next: ActiveTarget, ()| {
+        let action_count = *known.borrow();
+        if let Some((target, trigger)) = next {
             // Do not show the same tooltip again when the focus returns after an action.
-            let again = told.borrow().is_some_and(|(known, then)| known == what && then != acts);
-            if again && by == TipTrigger::Focus {
+            let is_repeat = last_shown.borrow().is_some_and(|(known, count_then)| known == target && count_then != action_count);
+            if is_repeat && trigger == TipTrigger::Focus {
                 return;
             }
-            *told.borrow_mut() = Some((what, acts));
+            *last_shown.borrow_mut() = Some((target, action_count));
         }
-        set.set(now.map(|(what, by)| (what, by, acts)));
+        set.set(next.map(|(target, trigger)| (target, trigger, action_count)));
     });
-    let Some(since) = pointed.filter(|(_, _, then)| *then == acts) else {
-        return (on_point, html! {});
+    let Some(state) = active.filter(|(_, _, count_then)| *count_then == action_count) else {
+        return (on_hover, html! {});
     };
-    let Some((text, at)) = tip_content(stage, packets, since.0) else {
-        return (on_point, html! {});
+    let Some((text, at)) = tip_content(stage, packets, state.0) else {
+        return (on_hover, html! {});
     };
     // An item that changed position under a resting pointer counts as a different one, unless it is a packet or has the
     // focus.
-    let before = place.borrow().filter(|(known, _)| *known == since);
-    let (_, first) = *place.borrow_mut().insert(before.unwrap_or((since, at)));
-    let same =
-        first == at || matches!(since.0, TooltipTarget::Packet(_)) || since.1 == TipTrigger::Focus;
-    let late = since.1 == TipTrigger::Pointer;
+    let before = first_position.borrow().filter(|(known, _)| *known == state);
+    let (_, first) = *first_position.borrow_mut().insert(before.unwrap_or((state, at)));
+    let is_same_item =
+        first == at || matches!(state.0, TooltipTarget::Packet(_)) || state.1 == TipTrigger::Focus;
+    let is_pointer = state.1 == TipTrigger::Pointer;
     (
-        on_point,
-        if same {
-            html! { <Tip {text} {at} is_hovered={late} /> }
+        on_hover,
+        if is_same_item {
+            html! { <Tip {text} {at} is_hovered={is_pointer} /> }
         } else {
             html! {}
         },
@@ -161,11 +161,11 @@ pub(crate) fn use_tip(
 fn tip_content(
     stage: &Stage,
     packets: &Packets,
-    pointed: TooltipTarget,
+    target: TooltipTarget,
 ) -> Option<(String, (f64, f64))> {
     /// The distance from a packet's centre to its tooltip, in pixels.
     const PACKET_TIP_OFFSET: f64 = 16.0;
-    match pointed {
+    match target {
         TooltipTarget::Node(ix) => {
             let disc = stage.discs.iter().find(|disc| disc.ix == ix);
             disc.map(|disc| (disc.aria_label.clone(), disc.tip_at))
@@ -178,14 +178,14 @@ fn tip_content(
         }
         TooltipTarget::Arc(nth) => stage.arcs.get(nth).map(|arc| (arc.tooltip.clone(), arc.tip_at)),
         TooltipTarget::Migration(nth) => {
-            stage.migrations.get(nth).map(|way| (way.tooltip.clone(), way.tip_at))
+            stage.migrations.get(nth).map(|migration| (migration.tooltip.clone(), migration.tip_at))
         }
         TooltipTarget::Key(nth) => stage.keys.get(nth).map(|key| (key.tooltip.clone(), key.tip_at)),
         TooltipTarget::ReplicationLine(nth) => {
-            stage.replication_lines.get(nth).map(|rail| (rail.tooltip.clone(), rail.tip_at))
+            stage.replication_lines.get(nth).map(|line| (line.tooltip.clone(), line.tip_at))
         }
         TooltipTarget::PartitionLine(nth) => {
-            stage.partition_lines.get(nth).map(|wall| (wall.tooltip.clone(), wall.tip_at))
+            stage.partition_lines.get(nth).map(|partition| (partition.tooltip.clone(), partition.tip_at))
         }
         TooltipTarget::Client => Some((stage.client.tooltip.clone(), stage.client.tip_at)),
     }

@@ -56,9 +56,9 @@ fn back_to_assignment(lang: Lang, dispatch: &Callback<Message>) -> Html {
 
 /// A notice that another person's lab is open, with a button that returns to the user's own.
 fn guest_banner(parts: &Parts, dispatch: &Callback<Message>) -> Html {
-    let (guest, lang) = (&*parts.shared_run, parts.outline.lang);
+    let (shared_run, lang) = (&*parts.shared_run, parts.outline.lang);
     let Some((card, description)) =
-        guest.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
+        shared_run.as_ref().and_then(|card| Some((card, card.greeting.as_ref()?)))
     else {
         return html! {};
     };

@@ -78,15 +78,15 @@ fn press_handlers(
     dispatch: &Callback<Message>,
     msg: Message,
 ) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
-    let (click, press) = (dispatch.clone(), dispatch.clone());
-    let (clicked, pressed) = (msg.clone(), msg);
+    let (click_dispatch, key_dispatch) = (dispatch.clone(), dispatch.clone());
+    let (click_msg, key_msg) = (msg.clone(), msg);
     (
-        Callback::from(move |_: MouseEvent| click.emit(clicked.clone())),
+        Callback::from(move |_: MouseEvent| click_dispatch.emit(click_msg.clone())),
         Callback::from(move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
                 event.stop_propagation();
-                press.emit(pressed.clone());
+                key_dispatch.emit(key_msg.clone());
             }
         }),
     )
@@ -135,15 +135,15 @@ fn mark_view(mark: &TrackMark, width: f64, dispatch: &Callback<Message>) -> Html
 }
 
 /// A hatched interval in which some or all slots were unavailable to clients, or the network was partitioned.
-fn disruption_view(window: &DisruptionSpan, width: f64, y: f64, height: f64) -> Html {
-    let fill = match window.kind {
+fn disruption_view(span: &DisruptionSpan, width: f64, y: f64, height: f64) -> Html {
+    let fill = match span.kind {
         DisruptionKind::PartialOutage => "url(#loose)",
         DisruptionKind::FullOutage => "url(#dense)",
         DisruptionKind::Partition => "url(#wall)",
     };
-    let long = (window.to - window.from).max(1.0);
+    let length = (span.to - span.from).max(1.0);
     html! {
-        <rect x={track_percent(window.from, width)} y={(y - height / 2.0).to_string()} width={track_percent(long, width)}
+        <rect x={track_percent(span.from, width)} y={(y - height / 2.0).to_string()} width={track_percent(length, width)}
             height={height.to_string()} {fill} />
     }
 }

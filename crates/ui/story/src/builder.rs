@@ -106,6 +106,7 @@ fn field(number: &NumberField, lang: Lang, dispatch: &Callback<Message>) -> Html
     }
 }
 
+/// One line of the layout's checklist, from whether it passes, its title and the reason.
 fn check((passes, title, reason): &(bool, String, String)) -> Html {
     let (icon, class) = if *passes { (Icon::Check, "") } else { (Icon::Warning, "wrn") };
     html! { <li><IconView {icon} {class} /><b {class}>{ title }</b>{ " " }<span>{ reason }</span></li> }

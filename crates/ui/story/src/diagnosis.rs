@@ -26,7 +26,7 @@ pub struct DiagnosisProps {
     pub lang: Lang,
 }
 
-/// The card, the button that opens it, or nothing.
+/// The diagnosis, the button that opens it, or nothing.
 #[component]
 pub fn DiagnosisCard(DiagnosisProps { view, lang }: &DiagnosisProps) -> Html {
     let send = use_dispatch().reform(Message::Diagnosis);
@@ -197,7 +197,7 @@ fn row_id(id: u32) -> String {
     format!("remedy-{id}")
 }
 
-/// The index of the row that a key selects.
+/// The index of the row that a key selects. It is `count`, so no row, when Enter moves the focus to the buttons.
 fn target(event: &KeyboardEvent, current: Option<usize>, count: usize) -> Option<usize> {
     let index = match event.key().as_str() {
         "ArrowDown" => current.map_or(0, |it| it + 1),

@@ -98,9 +98,9 @@ fn steps(view: &HashView, has_details: bool, lang: Lang) -> Html {
     }
 }
 
-/// The bits of a number, with all but the lowest `kept` struck out. Screen readers get the formula below instead.
-fn bits(number: u16, kept: u32) -> Html {
-    let bit = |place: u32| html! { <i class={(kept <= place).then_some("dropped")}>{ number >> place & 1 }</i> };
+/// The bits of a number, with all but the lowest `kept_bits` struck out. Screen readers get the formula below instead.
+fn bits(number: u16, kept_bits: u32) -> Html {
+    let bit = |position: u32| html! { <i class={(kept_bits <= position).then_some("dropped")}>{ number >> position & 1 }</i> };
     html! { <span class="bits" aria-hidden="true">{ for (0..u16::BITS).rev().map(bit) }</span> }
 }
 

@@ -50,7 +50,7 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
     let branches =
         (!timeline.branches.is_empty()).then(|| format!("lanes-{}", timeline.branches.len()));
     let writes = !timeline.writes.legend.is_empty();
-    let near =
+    let toggle_zoom =
         dispatch.reform(|_: MouseEvent| Message::Playback(PlaybackMessage::Zoom(Zoom::Toggle)));
     html! {
         <section class={classes!("time", branches, writes.then_some("has-writes"))} aria-label={word(*lang, "timeline")}>
@@ -67,7 +67,7 @@ pub fn TimelineRow(props: &TimelineRowProps) -> Html {
                 <RunMenu label={timeline.label.clone()} lang={*lang} />
             </div>
             <button class="ib lens" aria-label={timeline.zoom_label.clone()} title={timeline.zoom_label.clone()}
-                aria-pressed={timeline.is_zoomed.to_string()} onclick={near}><IconView icon={Icon::Magnifier} /></button>
+                aria-pressed={timeline.is_zoomed.to_string()} onclick={toggle_zoom}><IconView icon={Icon::Magnifier} /></button>
             <SpeedMenu speed={transport.speed} lang={*lang} />
         </section>
     }

@@ -53,49 +53,49 @@ struct ActivePointers {
 pub(crate) fn Track(props: &TrackProps) -> Html {
     let TrackProps { timeline, playhead, clock, action_marks, flagged, lang, track } = props;
     let dispatch = use_dispatch();
-    let fingers = use_mut_ref(ActivePointers::default);
+    let pointers = use_mut_ref(ActivePointers::default);
     use_wheel(track, timeline, &dispatch);
-    let moves = {
+    let handle_pointer = {
         let (timeline, track, dispatch) = (timeline.clone(), track.clone(), dispatch.clone());
-        let fingers = fingers.clone();
+        let pointers = pointers.clone();
         move |event: &PointerEvent, down: bool| {
             let Some(x) = pointer_x(&track, f64::from(event.client_x())) else { return };
-            let mut fingers = fingers.borrow_mut();
-            let before = fingers.down.clone();
+            let mut pointers = pointers.borrow_mut();
+            let before = pointers.down.clone();
             if !down && !before.contains_key(&event.pointer_id()) {
                 return;
             }
-            fingers.down.insert(event.pointer_id(), x);
-            if let Some(zoom) = pinch(&before, &fingers.down, &timeline) {
-                (fingers.is_seek_pending, fingers.pinched) = (false, true);
+            pointers.down.insert(event.pointer_id(), x);
+            if let Some(zoom) = pinch(&before, &pointers.down, &timeline) {
+                (pointers.is_seek_pending, pointers.pinched) = (false, true);
                 dispatch.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
-            } else if fingers.down.len() == 1 && !fingers.pinched {
-                fingers.is_seek_pending = down && event.pointer_type() == "touch";
-                if !fingers.is_seek_pending {
+            } else if pointers.down.len() == 1 && !pointers.pinched {
+                pointers.is_seek_pending = down && event.pointer_type() == "touch";
+                if !pointers.is_seek_pending {
                     dispatch.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
                 }
             }
         }
     };
     let onpointerdown = {
-        let (moves, track) = (moves.clone(), track.clone());
+        let (handle_pointer, track) = (handle_pointer.clone(), track.clone());
         Callback::from(move |event: PointerEvent| {
             if let Some(element) = track.cast::<Element>() {
                 // Keep scrubbing when the pointer leaves the track. If the capture fails, scrubbing stops at the edge.
                 let _ = element.set_pointer_capture(event.pointer_id());
             }
-            moves(&event, true);
+            handle_pointer(&event, true);
         })
     };
-    let onpointermove = Callback::from(move |event: PointerEvent| moves(&event, false));
+    let onpointermove = Callback::from(move |event: PointerEvent| handle_pointer(&event, false));
     let up = {
         let (timeline, dispatch) = (timeline.clone(), dispatch.clone());
         Callback::from(move |event: PointerEvent| {
-            let mut fingers = fingers.borrow_mut();
-            let x = fingers.down.remove(&event.pointer_id());
-            fingers.pinched &= !fingers.down.is_empty();
-            if let Some(x) = x.filter(|_| fingers.is_seek_pending && event.type_() == "pointerup") {
-                fingers.is_seek_pending = false;
+            let mut pointers = pointers.borrow_mut();
+            let x = pointers.down.remove(&event.pointer_id());
+            pointers.pinched &= !pointers.down.is_empty();
+            if let Some(x) = x.filter(|_| pointers.is_seek_pending && event.type_() == "pointerup") {
+                pointers.is_seek_pending = false;
                 dispatch.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
             }
         })
@@ -120,13 +120,13 @@ fn pinch(
     after: &BTreeMap<i32, f64>,
     timeline: &TimelineView,
 ) -> Option<Zoom> {
-    let ends = |fingers: &BTreeMap<i32, f64>| {
-        let mut places = fingers.values();
-        let (a, b) = (*places.next()?, *places.next()?);
+    let gap_and_middle = |pointers: &BTreeMap<i32, f64>| {
+        let mut positions = pointers.values();
+        let (a, b) = (*positions.next()?, *positions.next()?);
         Some(((a - b).abs().max(24.0), (a + b) / 2.0))
     };
-    let ((was, _), (is, middle)) = (ends(before)?, ends(after)?);
-    Some(Zoom::By(was / is, timeline.time_at(middle)))
+    let ((old_gap, _), (new_gap, middle)) = (gap_and_middle(before)?, gap_and_middle(after)?);
+    Some(Zoom::By(old_gap / new_gap, timeline.time_at(middle)))
 }
 
 /// The wheel zooms, and pans if it scrolls sideways or Shift is held. It needs its own listener, because Yew's could
@@ -136,21 +136,21 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, dispatch: &Callba
     let deps = (timeline.clone(), dispatch.clone());
     let track = track.clone();
     use_effect_with(deps, move |(timeline, dispatch)| {
-        let (timeline, dispatch, at) = (timeline.clone(), dispatch.clone(), track.clone());
-        let turned = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
+        let (timeline, dispatch, track_ref) = (timeline.clone(), dispatch.clone(), track.clone());
+        let on_wheel = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
             // In an embed, the wheel scrolls the article unless Ctrl or Shift is held.
-            let framed = at.cast::<Element>().is_some_and(|it| it.matches(".framed *") == Ok(true));
-            if framed && !event.ctrl_key() && !event.shift_key() {
+            let is_embedded = track_ref.cast::<Element>().is_some_and(|it| it.matches(".framed *") == Ok(true));
+            if is_embedded && !event.ctrl_key() && !event.shift_key() {
                 return;
             }
             event.prevent_default();
-            let (aside, up) = (event.delta_x(), event.delta_y());
-            let Some(x) = pointer_x(&at, f64::from(event.client_x())) else { return };
-            let pixel = timeline.span as f64 / timeline.width.max(1.0);
-            let zoom = if event.shift_key() || up.abs() < aside.abs() {
-                Zoom::Pan(((aside + if event.shift_key() { up } else { 0.0 }) * pixel) as i64)
+            let (dx, dy) = (event.delta_x(), event.delta_y());
+            let Some(x) = pointer_x(&track_ref, f64::from(event.client_x())) else { return };
+            let time_per_pixel = timeline.span as f64 / timeline.width.max(1.0);
+            let zoom = if event.shift_key() || dy.abs() < dx.abs() {
+                Zoom::Pan(((dx + if event.shift_key() { dy } else { 0.0 }) * time_per_pixel) as i64)
             } else {
-                Zoom::By((up * 0.002).clamp(-0.5, 0.5).exp(), timeline.time_at(x))
+                Zoom::By((dy * 0.002).clamp(-0.5, 0.5).exp(), timeline.time_at(x))
             };
             dispatch.emit(Message::Playback(PlaybackMessage::Zoom(zoom)));
         });
@@ -158,13 +158,13 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, dispatch: &Callba
         if let Some(element) = &element {
             // Adding a listener does not fail.
             let _ =
-                element.add_event_listener_with_callback("wheel", turned.as_ref().unchecked_ref());
+                element.add_event_listener_with_callback("wheel", on_wheel.as_ref().unchecked_ref());
         }
         move || {
             if let Some(element) = element {
                 // Removing a listener does not fail.
                 let _ = element
-                    .remove_event_listener_with_callback("wheel", turned.as_ref().unchecked_ref());
+                    .remove_event_listener_with_callback("wheel", on_wheel.as_ref().unchecked_ref());
             }
         }
     });

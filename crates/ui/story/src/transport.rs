@@ -50,7 +50,7 @@ pub struct ClockProps {
     pub clock: AttrValue,
     /// A description of the playback speed.
     pub speed_text: AttrValue,
-    /// Whether the playhead is in the past. A button that returns to the present then replaces `pace`.
+    /// Whether the playhead is in the past. A button that returns to the present then replaces `speed_text`.
     pub is_in_past: bool,
     /// The language.
     pub lang: Lang,

@@ -113,9 +113,9 @@ pub(super) struct Applications {
 impl Applications {
     /// The applications that run at `place`. Their downtime is measured from now on.
     pub(super) fn at(world: &World, place: Place) -> Applications {
-        let (own, others): (Vec<_>, Vec<_>) =
+        let (at_place, others): (Vec<_>, Vec<_>) =
             world.applications().partition(|it| it.place == place);
-        let ids = own.iter().map(|it| it.id).collect();
+        let ids = at_place.iter().map(|it| it.id).collect();
         Applications { ids, includes_all: others.is_empty(), since: world.now() }
     }
 
@@ -171,14 +171,14 @@ impl Applications {
         world: &World,
         downtime: Result<Millis, ClientCause>,
     ) -> ClientOutcome {
-        let count = |holds: fn(&Operation) -> bool| {
+        let count = |predicate: fn(&Operation) -> bool| {
             (world.history().dropped() == 0)
-                .then(|| calls(world).filter(|it| holds(it)).count() as u32)
+                .then(|| calls(world).filter(|it| predicate(it)).count() as u32)
         };
-        let mut own = calls(world).rev().filter(|it| self.ids.contains(&it.client));
+        let mut own_calls = calls(world).rev().filter(|it| self.ids.contains(&it.client));
         ClientOutcome {
             downtime,
-            error: own.find_map(Operation::caller_error).map(String::from),
+            error: own_calls.find_map(Operation::caller_error).map(String::from),
             duplicated: count(Operation::is_duplicated),
             failed_but_applied: count(Operation::is_failed_but_applied),
         }
@@ -190,13 +190,13 @@ fn cause(world: &World, id: ClientId) -> ClientCause {
     let slot = calls(world).rfind(|it| it.client == id).and_then(Operation::slot);
     let Some((state, slot)) = world.application(id).zip(slot) else { return ClientCause::Unknown };
     // Other calls may have failed before the one that hangs.
-    let hanging = state
+    let hanging_call = state
         .waiting
         .as_ref()
         .filter(|it| RECOVERY_LIMIT.0 * 3 / 4 < world.now().since(it.since).0);
     let is_stale =
         state.range_of(slot).and_then(|it| it.node) != world.availability().of(slot).owner;
-    match hanging.map(|call| call.reason) {
+    match hanging_call.map(|call| call.reason) {
         Some(WaitReason::Reply) => ClientCause::NoTimeout,
         Some(WaitReason::Queued) => ClientCause::Queued,
         Some(WaitReason::Connecting | WaitReason::Refresh) => ClientCause::Connecting,

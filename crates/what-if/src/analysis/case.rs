@@ -126,8 +126,8 @@ impl Case {
 
     /// Converts an id that may begin with an alias of its fault, such as `cut-off`, to the form of [`Case::id`].
     pub(super) fn own_id(id: &str) -> String {
-        let own = |(word, rest)| Some(format!("{}:{rest}", Fault::named(word)?.name()));
-        id.trim().split_once(':').and_then(own).unwrap_or_else(|| id.to_owned())
+        let canonical = |(alias, rest)| Some(format!("{}:{rest}", Fault::named(alias)?.name()));
+        id.trim().split_once(':').and_then(canonical).unwrap_or_else(|| id.to_owned())
     }
 
     /// The loss of each host, zone, shared container and node.
@@ -165,18 +165,18 @@ impl Case {
             }
         }
         let case = |(container, users): (ContainerIx, BTreeSet<ContainerIx>)| {
-            let inside = |ix: &ContainerIx| container_of(&cluster.spec, *ix) == container;
-            let nodes: Vec<ContainerIx> = users.iter().copied().filter(inside).collect();
+            let is_inside = |ix: &ContainerIx| container_of(&cluster.spec, *ix) == container;
+            let nodes: Vec<ContainerIx> = users.iter().copied().filter(is_inside).collect();
             let is_host = |host: &Host| {
                 host.servers.len() == users.len()
                     && host.servers.iter().all(|ix| users.contains(ix))
             };
             let has_server = !nodes.is_empty() || cluster.stopped_owners.contains(&container);
-            let is_own_case = match users.len() {
+            let needs_case = match users.len() {
                 1 => has_server && nodes.is_empty(),
                 _ => has_server || !cluster.hosts.iter().any(is_host),
             };
-            let name = &cluster.spec.container(container).filter(|_| is_own_case)?.name;
+            let name = &cluster.spec.container(container).filter(|_| needs_case)?.name;
             let case = Case::new(Fault::Lose, Scope::Container, name, nodes);
             Some(Case { container: Some(container), ..case })
         };
@@ -294,9 +294,9 @@ impl Case {
             id => case.id() == Case::own_id(id),
         };
         let case = cases.iter().find(is_wanted).cloned().ok_or_else(|| {
-            let mut known: Vec<String> = cases.iter().take(MAX_LISTED).map(Case::id).collect();
-            known.extend((MAX_LISTED < cases.len()).then(|| "…".into()));
-            Error::UnknownChoice { name: "case".into(), value: id.into(), known: known.join(", ") }
+            let mut known_ids: Vec<String> = cases.iter().take(MAX_LISTED).map(Case::id).collect();
+            known_ids.extend((MAX_LISTED < cases.len()).then(|| "…".into()));
+            Error::UnknownChoice { name: "case".into(), value: id.into(), known: known_ids.join(", ") }
         })?;
         cluster
             .members
@@ -342,12 +342,12 @@ impl Case {
     pub(super) fn actions(&self, cluster: &Cluster, copy: &World) -> Vec<Action> {
         let exists = |ix: &ContainerIx| copy.spec().container(*ix).is_some();
         let nodes: Vec<ContainerIx> = self.nodes.iter().copied().filter(exists).collect();
-        let each = |action: fn(ContainerIx) -> Action| nodes.iter().copied().map(action);
+        let for_each_node = |action: fn(ContainerIx) -> Action| nodes.iter().copied().map(action);
         let has_own_network = |ix: &ContainerIx| network_owner(&cluster.spec, *ix).is_some();
         match self.fault {
             Fault::Lose if !self.is_power_loss() => match self.container {
                 Some(container) => vec![Action::Kill(container)],
-                None => each(Action::KillProcess).collect(),
+                None => for_each_node(Action::KillProcess).collect(),
             },
             Fault::Lose if self.nodes.iter().all(has_own_network) => {
                 vec![Action::LosePower(
@@ -357,15 +357,15 @@ impl Case {
             // Servers on one machine's loopback stand in for several hosts. The rule drops their packets, so that peers
             // notice nothing when they are killed, as in a power loss.
             Fault::Lose => {
-                [Action::Rule(isolation(&nodes))].into_iter().chain(each(Action::Kill)).collect()
+                [Action::Rule(isolation(&nodes))].into_iter().chain(for_each_node(Action::Kill)).collect()
             }
             Fault::Isolate => vec![Action::Rule(isolation(&nodes))],
-            Fault::Pause(_) | Fault::Freeze => each(Action::Pause).collect(),
+            Fault::Pause(_) | Fault::Freeze => for_each_node(Action::Pause).collect(),
             // A script may already have stopped the nodes.
             Fault::Crash if nodes.iter().all(|ix| copy.node(*ix).is_none()) => Vec::new(),
             Fault::Crash => match self.container {
                 Some(container) => vec![Action::Crash(container)],
-                None => each(Action::KillProcess).collect(),
+                None => for_each_node(Action::KillProcess).collect(),
             },
             Fault::NewAddress { keeps_disk } => vec![Action::new_address(&nodes, keeps_disk)],
         }

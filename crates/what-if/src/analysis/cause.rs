@@ -113,10 +113,10 @@ pub(super) struct Impact {
     pub(super) masters: Vec<ContainerIx>,
     /// The nodes that are permanently unavailable to clients.
     pub(super) unavailable: Vec<ContainerIx>,
-    /// The nodes of `gone` that were killed. `unreachable` has those that keep running.
+    /// The nodes of `unavailable` that were killed. `unreachable` has those that keep running.
     pub(super) killed: Vec<ContainerIx>,
     pub(super) unreachable: Vec<ContainerIx>,
-    /// How many nodes of `gone` are lost only because they use the network of a lost container.
+    /// How many nodes of `unavailable` are lost only because they use the network of a lost container.
     pub(super) dependents: usize,
 }
 
@@ -156,21 +156,21 @@ impl Impact {
 /// The causes that currently prevent a failover, at most one of each kind. Empty if a failover may still happen.
 pub(super) fn blocking_causes(world: &World, impact: &Impact) -> Vec<Cause> {
     let survey = impact.survey(world);
-    let (masters, lost, owners) =
+    let (masters, lost_masters, owners) =
         (survey.masters(), survey.lost_masters(), world.availability().owners());
-    let offline = |ix: ContainerIx| impact.may_restart() && world.has_lost_network(ix);
-    let dependents = impact.dependents.max(world.nodes().filter(|(ix, _)| offline(*ix)).count());
-    let runs_unreached = |ix| impact.unreachable.contains(&ix) || offline(ix);
-    if 0 < dependents && survey.is_majority_offline(&runs_unreached) {
+    let is_offline = |ix: ContainerIx| impact.may_restart() && world.has_lost_network(ix);
+    let dependents = impact.dependents.max(world.nodes().filter(|(ix, _)| is_offline(*ix)).count());
+    let is_unreachable = |ix| impact.unreachable.contains(&ix) || is_offline(ix);
+    if 0 < dependents && survey.is_majority_offline(&is_unreachable) {
         return vec![Cause::SharedNetwork(dependents)];
     }
-    let no_majority = if masters.iter().copied().all(runs_unreached) {
+    let no_majority = if masters.iter().copied().all(is_unreachable) {
         Cause::ClientsCutOff
     } else {
-        Cause::NoMajority { remaining: masters.len() - lost.len(), masters: masters.len() }
+        Cause::NoMajority { remaining: masters.len() - lost_masters.len(), masters: masters.len() }
     };
     let mut causes = Vec::from_iter((!survey.has_majority()).then_some(no_majority));
-    for &master in lost.iter().filter(|ix| owners.contains(ix)) {
+    for &master in lost_masters.iter().filter(|ix| owners.contains(ix)) {
         let cause = of_shard(world, &survey, impact, master);
         causes.extend(cause.filter(|cause| causes.iter().all(|it| it.name() != cause.name())));
     }
@@ -209,6 +209,7 @@ fn of_shard(
     })
 }
 
+/// A node that has no address for a peer that runs or was made unavailable, as a cause.
 fn missing_address(world: &World, impact: &Impact) -> Option<Cause> {
     let mut pairs = impact.survey(world).missing_addresses().into_iter();
     let (ix, peer) =
@@ -231,32 +232,32 @@ pub(super) fn lost_redirection(
 }
 
 /// Why writes fail although every slot has a running master.
-pub(super) fn write_refusal_cause(world: &World, impact: &Impact, wait: u32) -> Option<Cause> {
-    let (service, survey) = (world.availability(), impact.survey(world));
-    if !service.spans.iter().all(|span| span.owner.is_some_and(|ix| survey.is_available(ix))) {
+pub(super) fn write_refusal_cause(world: &World, impact: &Impact, wait_replicas: u32) -> Option<Cause> {
+    let (availability, survey) = (world.availability(), impact.survey(world));
+    if !availability.spans.iter().all(|span| span.owner.is_some_and(|ix| survey.is_available(ix))) {
         return None;
     }
-    let owners = || service.owners().into_iter();
-    let open = broken_migrations(world, &service, &impact.unavailable).iter().next();
-    open.map(|slot| Cause::OpenSlot(slot.number()))
+    let owners = || availability.owners().into_iter();
+    let broken_slot = broken_migrations(world, &availability, &impact.unavailable).iter().next();
+    broken_slot.map(|slot| Cause::OpenSlot(slot.number()))
         .or_else(|| owners().find(|ix| survey.lacks_good_replicas(*ix)).map(Cause::TooFewReplicas))
         .or_else(|| {
             owners()
-                .find(|ix| lacks_replicas(world, *ix, wait, &impact.unavailable))
+                .find(|ix| lacks_replicas(world, *ix, wait_replicas, &impact.unavailable))
                 .map(Cause::WaitUnsatisfied)
         })
 }
 
 /// Why the cluster is still down when every election is over.
 pub(super) fn remaining_cause(world: &World, impact: &Impact) -> Cause {
-    let service = world.availability();
-    let has = |answer| service.spans.iter().any(|span| span.status == answer);
+    let availability = world.availability();
+    let has_status = |wanted| availability.spans.iter().any(|span| span.status == wanted);
     match impact.fault {
         Some(Fault::NewAddress { keeps_disk: false }) => Cause::DiskLost,
         Some(Fault::NewAddress { keeps_disk: true }) => Cause::AddressesChanged,
-        _ if has(SlotStatus::Unowned) => Cause::UnassignedSlots,
-        _ if service.spans.iter().any(|span| span.owner.is_none()) => Cause::DiskLost,
-        _ if has(SlotStatus::HELD) => Cause::WritesPaused,
+        _ if has_status(SlotStatus::Unowned) => Cause::UnassignedSlots,
+        _ if availability.spans.iter().any(|span| span.owner.is_none()) => Cause::DiskLost,
+        _ if has_status(SlotStatus::HELD) => Cause::WritesPaused,
         _ => missing_address(world, impact).unwrap_or(Cause::NoElection),
     }
 }

@@ -85,9 +85,9 @@ pub(super) fn start_writers(
     clients: &[(&Member, Place)],
 ) -> Vec<(Millis, Action)> {
     let round_trips = if cluster.wait_replicas == 0 { 1 } else { 3 };
-    let shortest = MIN_INTERVAL.0.max(round_trips * 2 * (cluster.max_latency().0 + 1) + 1);
+    let min_interval_ms = MIN_INTERVAL.0.max(round_trips * 2 * (cluster.max_latency().0 + 1) + 1);
     let rate = cluster.write_rate;
-    let connections = (rate * shortest).div_ceil(1000);
+    let connections = (rate * min_interval_ms).div_ceil(1000);
     let start = |(master, place): &(&Member, Place)| {
         let writer = Writer {
             tag: master.hash_tag.clone().unwrap_or_default(),
@@ -112,20 +112,20 @@ pub(super) fn rejecting_masters(
     keys: &[String],
     tries_more: bool,
 ) -> Vec<(ContainerIx, String)> {
-    let (service, mut probe) = (world.availability(), world.clone());
+    let (availability, mut probe) = (world.availability(), world.clone());
     let argv = |words: &[String]| Argv::new(words.iter().cloned().map(bytes::Bytes::from));
     let rejection = |ix: ContainerIx| {
-        let key = keys.iter().find(|key| service.of(Slot::of(key.as_bytes())).owner == Some(ix))?;
+        let key = keys.iter().find(|key| availability.of(Slot::of(key.as_bytes())).owner == Some(ix))?;
         let mut error = String::new();
         // A script may have changed the password, or started a node that has only its hash.
         for config in [world.node(ix)?.config()].into_iter().chain(cluster.configs().next()) {
             let (client, login) = (probe.open(ix), credentials(config));
             let auth = (!login.is_empty()).then(|| argv(&[vec!["AUTH".into()], login].concat()));
-            let greeting = auth.and_then(|auth| probe.call(client, auth));
+            let auth_reply = auth.and_then(|auth| probe.call(client, auth));
             // A server with too many clients answers once and closes the connection.
             let mut reply = probe
                 .call(client, argv(&["RPUSH".into(), key.clone(), "1".into()]))
-                .or(greeting)?;
+                .or(auth_reply)?;
             for command in
                 [format!("SET {key}:text 1"), format!("GET {key}:text"), "CLUSTER SLOTS".into()]
             {
@@ -140,7 +140,7 @@ pub(super) fn rejecting_masters(
         }
         Some((ix, error))
     };
-    service.owners().into_iter().filter_map(rejection).collect()
+    availability.owners().into_iter().filter_map(rejection).collect()
 }
 
 /// The error codes that do not depend on the state of the cluster.
@@ -189,14 +189,14 @@ impl Log for RunLog {
 /// How many acknowledged writes are lost. None if that is unknown: nothing was acknowledged, the
 /// history is incomplete, or a writer's slot belongs to no running node, or to one that is `gone`.
 pub(super) fn lost_writes(world: &World, gone: &[ContainerIx]) -> Option<u32> {
-    let (history, service) = (world.history(), world.availability());
+    let (history, availability) = (world.history(), world.availability());
     let is_counted = |write: &&Operation| write.outcome == Outcome::Acknowledged;
     // A writer has one key, so its first write shows whether the fate of all is known.
     let mut writers = Vec::new();
     for write in history.writes().filter(is_counted) {
         if write.kind == ClientKind::Application && !writers.contains(&write.client) {
             writers.push(write.client);
-            let owner = service.of(write.slot()?).owner?;
+            let owner = availability.of(write.slot()?).owner?;
             if gone.contains(&owner) || world.survival(write)? == Survival::Unknown {
                 return None;
             }

@@ -121,21 +121,21 @@ impl Cluster {
     /// [`Error::NoCluster`] if no server owns slots, and [`Error::Down`] if some slots are not
     /// served.
     pub fn capture(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
-        let service = world.availability();
-        match unserved(world, &service) {
-            slots if 0 < slots && !service.owners().is_empty() => Err(Error::Down(slots)),
+        let availability = world.availability();
+        match unserved(world, &availability) {
+            slots if 0 < slots && !availability.owners().is_empty() => Err(Error::Down(slots)),
             _ => Cluster::capture_in_any_state(world, hosts),
         }
     }
 
     pub(super) fn capture_in_any_state(world: &World, hosts: &[Host]) -> Result<Cluster, Error> {
-        let service = world.availability();
-        let owners = service.owners();
+        let availability = world.availability();
+        let owners = availability.owners();
         let error =
             if owners.is_empty() { Error::NoCluster } else { Error::Down(Slot::COUNT.into()) };
         let first = owners.into_iter().find(|ix| world.node(*ix).is_some()).ok_or(error)?;
         let servers: Vec<ContainerIx> = world.spec().servers().map(|(ix, _)| ix).collect();
-        let members = members(world, &service, &servers);
+        let members = members(world, &availability, &servers);
         let mut rules: Vec<Rule> = world.rules().cloned().collect();
         rules.reverse();
         let stopped_owners = stopped_owners(world);
@@ -156,7 +156,7 @@ impl Cluster {
             wait_replicas: 0,
             client: None,
             client_options: Vec::new(),
-            first_listed: service.spans.iter().find_map(|span| span.owner),
+            first_listed: availability.spans.iter().find_map(|span| span.owner),
             assumed: Vec::new(),
             ignored: Vec::new(),
         };
@@ -228,18 +228,18 @@ impl Cluster {
     /// This cluster plus the nodes that have joined a copy of it, with their hosts. The result is used only to name
     /// failure cases.
     pub(super) fn with_added_nodes(&self, copy: &World) -> Cluster {
-        let mut all = Cluster { spec: copy.spec().clone(), ..self.clone() };
-        let Ok(after) = self.recapture(copy) else { return all };
-        for member in after.members.into_iter().filter(|it| self.member(it.ix).is_none()) {
-            if let Some(host) = after.hosts.iter().find(|host| host.servers.contains(&member.ix)) {
-                match all.hosts.iter_mut().find(|known| known.name == host.name) {
-                    Some(known) => known.servers.push(member.ix),
-                    None => all.hosts.push(Host { servers: vec![member.ix], ..host.clone() }),
+        let mut extended = Cluster { spec: copy.spec().clone(), ..self.clone() };
+        let Ok(recaptured) = self.recapture(copy) else { return extended };
+        for member in recaptured.members.into_iter().filter(|it| self.member(it.ix).is_none()) {
+            if let Some(host) = recaptured.hosts.iter().find(|host| host.servers.contains(&member.ix)) {
+                match extended.hosts.iter_mut().find(|existing| existing.name == host.name) {
+                    Some(existing) => existing.servers.push(member.ix),
+                    None => extended.hosts.push(Host { servers: vec![member.ix], ..host.clone() }),
                 }
             }
-            all.members.insert(all.members.partition_point(|it| it.ix < member.ix), member);
+            extended.members.insert(extended.members.partition_point(|it| it.ix < member.ix), member);
         }
-        all
+        extended
     }
 
     /// Sets the node names used in reports and case IDs. A node keeps its name if `name` returns
@@ -317,8 +317,8 @@ impl Cluster {
 }
 
 /// The running servers that own slots, or that an owner knows.
-fn members(world: &World, service: &SlotAvailability, servers: &[ContainerIx]) -> Vec<Member> {
-    let (mut tags, owners) = (hash_tags(world, service), service.owners());
+fn members(world: &World, availability: &SlotAvailability, servers: &[ContainerIx]) -> Vec<Member> {
+    let (mut tags, owners) = (hash_tags(world, availability), availability.owners());
     let member = |(&ix, name): (&ContainerIx, String)| {
         let (state, id) = (NodeState::of(world, ix)?, world.node(ix)?.cluster().myself());
         owners.iter().find_map(|owner| world.node(*owner)?.cluster().find(&id))?;
@@ -341,8 +341,8 @@ fn unfinished_jobs(world: &World) -> Vec<String> {
 }
 
 /// For each master with slots, a hash tag of one of them; if possible of one that is not migrating.
-fn hash_tags(world: &World, service: &SlotAvailability) -> BTreeMap<ContainerIx, String> {
-    let owners = service.owners();
+fn hash_tags(world: &World, availability: &SlotAvailability) -> BTreeMap<ContainerIx, String> {
+    let owners = availability.owners();
     let mut tags = BTreeMap::new();
     for number in 0_u32.. {
         let tag = number.to_string();
@@ -350,7 +350,7 @@ fn hash_tags(world: &World, service: &SlotAvailability) -> BTreeMap<ContainerIx,
         let is_stable = |ix: &ContainerIx| {
             world.node(*ix).is_none_or(|it| it.cluster().migrating(slot).is_none())
         };
-        if let Some(owner) = service.of(slot).owner.filter(|ix| is_stable(ix) || ALL_TAGS < number)
+        if let Some(owner) = availability.of(slot).owner.filter(|ix| is_stable(ix) || ALL_TAGS < number)
         {
             tags.entry(owner).or_insert(tag);
         }
@@ -361,15 +361,17 @@ fn hash_tags(world: &World, service: &SlotAvailability) -> BTreeMap<ContainerIx,
     tags
 }
 
+/// The names of the servers that `master` knows, but that do not run.
 fn absent_nodes(world: &World, master: ContainerIx, servers: &[ContainerIx]) -> Vec<String> {
     let is_known = |ix| world.node(master)?.cluster().find(&world.node_id(ix)?);
-    let named = servers.iter().zip(server_names::of(world.spec(), servers));
-    named
+    let names = servers.iter().zip(server_names::of(world.spec(), servers));
+    names
         .filter(|(ix, _)| !is_running(world, **ix) && is_known(**ix).is_some())
         .map(|it| it.1)
         .collect()
 }
 
+/// The containers that do not run, although a running container uses their network.
 fn stopped_owners(world: &World) -> BTreeSet<ContainerIx> {
     let running = world.container_ixs().filter(|ix| is_running(world, *ix));
     let owners = running.filter_map(|ix| network_owner(world.spec(), ix));

@@ -67,9 +67,10 @@ impl Row {
         self.tally_of(1)
     }
 
+    /// The runs of one of the two cases: 0 is the fault, and 1 the pause.
     fn tally_of(&self, case: usize) -> Tally {
         let mut tally = Tally::default();
-        self.runs.iter().for_each(|(seed, both)| _ = tally.add(*seed, both[case].clone()));
+        self.runs.iter().for_each(|(seed, outcomes)| _ = tally.add(*seed, outcomes[case].clone()));
         tally
     }
 
@@ -151,8 +152,8 @@ impl Comparison {
             .or(masters().next())
             .ok_or(Error::NoCluster)?;
         let fault = Fault::Pause(Millis(pause / 1000));
-        let paused = Case::new(fault, Scope::Node, &master.name, vec![master.ix]);
-        Ok(Comparison { cluster: Arc::new(cluster), setting, cases: [case, paused], rows, seeds })
+        let pause_case = Case::new(fault, Scope::Node, &master.name, vec![master.ix]);
+        Ok(Comparison { cluster: Arc::new(cluster), setting, cases: [case, pause_case], rows, seeds })
     }
 
     /// The run of a row's fault or pause with this seed, for replay.

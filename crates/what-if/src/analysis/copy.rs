@@ -41,12 +41,12 @@ pub(super) fn copy_spec(
     let mut spec =
         Spec { latency: world.latency(), shared_nodes_conf: None, ..world.spec().clone() };
     if MAX_OWN_FILES < spec.servers().count() {
-        let newer = world.nodes().filter(|(_, node)| is_outdated(world, master, node));
-        let newer = newer.filter_map(|(ix, _)| {
+        let newer_lines = world.nodes().filter(|(_, node)| is_outdated(world, master, node));
+        let newer_lines = newer_lines.filter_map(|(ix, _)| {
             conf_of(ix)?.lines().find(|line| line.contains(" myself,")).map(str::to_owned)
         });
-        let newer: Vec<String> = newer.collect();
-        spec.shared_nodes_conf = conf_of(master).map(|conf| shared_conf(&conf, &newer).into());
+        let newer_lines: Vec<String> = newer_lines.collect();
+        spec.shared_nodes_conf = conf_of(master).map(|conf| shared_conf(&conf, &newer_lines).into());
     }
     spec.namespaces.iter_mut().for_each(|namespace| namespace.dynamic_networks.clear());
     let host_of: BTreeMap<ContainerIx, &Host> =
@@ -69,7 +69,7 @@ pub(super) fn copy_spec(
                 let is_known = |id: &NodeId| {
                     spec.shared_nodes_conf
                         .as_ref()
-                        .is_some_and(|known| known.contains(&id.to_string()))
+                        .is_some_and(|shared| shared.contains(&id.to_string()))
                 };
                 // Only a node's own file has its open slots.
                 let has_open_slots = || {
@@ -96,10 +96,10 @@ pub(super) fn copy_spec(
 /// Whether `observer` has yet to learn a node's role or slots, which takes up to half a node timeout.
 fn is_outdated(world: &World, observer: ContainerIx, node: &Node) -> bool {
     let Some(view) = world.node(observer).map(Node::cluster) else { return false };
-    let own = node.cluster();
-    view.find(&own.myself()).map(|ix| view.peer(ix)).is_some_and(|seen| {
-        seen.master().map(|ix| view.peer(ix).id()) != own.my_master()
-            || seen.slots() != own.me().slots()
+    let own_view = node.cluster();
+    view.find(&own_view.myself()).map(|ix| view.peer(ix)).is_some_and(|peer_entry| {
+        peer_entry.master().map(|ix| view.peer(ix).id()) != own_view.my_master()
+            || peer_entry.slots() != own_view.me().slots()
     })
 }
 
@@ -110,9 +110,9 @@ fn shared_conf(conf: &str, newer: &[String]) -> String {
     let address_end = |fields: &str| fields.find([',', ' ']).unwrap_or(fields.len());
     let newer: BTreeMap<&str, &str> = newer.iter().filter_map(|it| it.split_once(' ')).gather();
     let line = |line: &str| {
-        let (id, seen) = line.split_once(' ').unwrap_or((line, ""));
-        let own = newer.get(id).unwrap_or(&seen);
-        let (address, rest) = (&seen[..address_end(seen)], &own[address_end(own)..]);
+        let (id, old_fields) = line.split_once(' ').unwrap_or((line, ""));
+        let new_fields = newer.get(id).unwrap_or(&old_fields);
+        let (address, rest) = (&old_fields[..address_end(old_fields)], &new_fields[address_end(new_fields)..]);
         let rest = rest.split(" [").next().unwrap_or(rest).replacen("myself,", "", 1);
         format!("{id} {address}{rest}\n")
     };
@@ -131,18 +131,18 @@ impl RuntimeSettings {
         let mut settings = Vec::new();
         for (ix, server) in world.spec().servers() {
             let Some(node) = world.node(ix) else { continue };
-            let (present, rewritten) = (node.config(), node.disk().redis_conf);
+            let (current, rewritten) = (node.config(), node.disk().redis_conf);
             let startup = rewritten
                 .as_deref()
                 .unwrap_or(&server.config)
                 .clone()
-                .with_profile(present.profile());
-            if startup == *present {
+                .with_profile(current.profile());
+            if startup == *current {
                 continue;
             }
-            for directive in present.profile().directives() {
+            for directive in current.profile().directives() {
                 let value = startup.read(directive);
-                if directive.mutability == Mutability::Anytime && value != present.read(directive) {
+                if directive.mutability == Mutability::Anytime && value != current.read(directive) {
                     settings.push((ix, directive.name.to_owned(), value));
                 }
             }

@@ -29,22 +29,22 @@ pub(super) fn has_key(world: &World, ix: ContainerIx, key: &str) -> bool {
 
 /// Whether any of these keys is known to be lost. That is not known while the master of its slot is down or `gone`.
 pub(super) fn is_any_lost(world: &World, keys: &[String], gone: &[ContainerIx]) -> bool {
-    let service = world.availability();
+    let availability = world.availability();
     let is_lost = |key: &String| {
         let slot = Slot::of(key.as_bytes());
-        let Some(owner) = service.of(slot).owner else {
+        let Some(owner) = availability.of(slot).owner else {
             return gone.is_empty() && !world.nodes().any(|(ix, _)| has_key(world, ix, key));
         };
         let Some(node) = running_node(world, owner).filter(|_| !gone.contains(&owner)) else {
             return false;
         };
-        let is_open = || {
+        let is_migrating = || {
             node.cluster().migrating(slot).is_some()
                 || world.nodes().any(|(ix, it)| {
                     it.cluster().importing(slot).is_some() && has_key(world, ix, key)
                 })
         };
-        !has_key(world, owner, key) && !is_open()
+        !has_key(world, owner, key) && !is_migrating()
     };
     keys.iter().any(is_lost)
 }

@@ -86,7 +86,7 @@ impl Error {
     /// The error message in `lang`. `Display` gives it in English.
     pub fn message(&self, lang: Lang) -> String {
         let quoted = |text: &str| text.chars().take(MAX_QUOTED).collect::<String>().into();
-        let with = |id, name, value: &str| text(lang, id, &[(name, quoted(value))]);
+        let with_arg = |id, name, value: &str| text(lang, id, &[(name, quoted(value))]);
         let count = |id, count: u64| text(lang, id, &[("count", count.into())]);
         let with_reason = |id, reasons: &[String]| {
             let reason = reasons.get(lang as usize).map_or("", String::as_str);
@@ -96,13 +96,13 @@ impl Error {
             Error::NoCluster => word(lang, "what-if-no-cluster"),
             Error::Down(slots) => count("what-if-down", (*slots).into()),
             Error::DownWithSettings(slots) => count("what-if-down-with-settings", (*slots).into()),
-            Error::StepTimeout(node) => with("what-if-step-timeout", "node", node),
-            Error::UnknownSetting(name) => with("what-if-unknown-setting", "name", name),
+            Error::StepTimeout(node) => with_arg("what-if-step-timeout", "node", node),
+            Error::UnknownSetting(name) => with_arg("what-if-unknown-setting", "name", name),
             Error::OtherVersion { name, version, known } => {
                 let args = [("name", name), ("version", version), ("known", known)];
                 text(lang, "what-if-other-version", &args.map(|(key, it)| (key, quoted(it))))
             }
-            Error::NeedsFile(name) => with("what-if-needs-file", "name", name),
+            Error::NeedsFile(name) => with_arg("what-if-needs-file", "name", name),
             Error::InFile { file, line, error } => {
                 format!("{file}:{line}: {}", error.message(lang))
             }
@@ -131,7 +131,7 @@ impl Error {
                 ];
                 text(lang, "what-if-unknown-choice", &args)
             }
-            Error::InvalidSeeds(value) => with("what-if-invalid-seeds", "value", value),
+            Error::InvalidSeeds(value) => with_arg("what-if-invalid-seeds", "value", value),
             Error::ValueCount(max) => count("what-if-value-count", *max as u64),
             Error::InvalidCheck(reasons) => with_reason("what-if-invalid-check", reasons),
             Error::TooManyPairs(max) => count("what-if-too-many-pairs", *max as u64),
@@ -141,7 +141,7 @@ impl Error {
             | Error::Project(reasons) => with_reason("what-if-no-verdict", reasons),
             Error::Client(reasons) => reasons.get(lang as usize).cloned().unwrap_or_default(),
             Error::TooManyWrites => word(lang, "what-if-too-many-writes"),
-            Error::FixedAddress(node) => with("what-if-fixed-address", "node", node),
+            Error::FixedAddress(node) => with_arg("what-if-fixed-address", "node", node),
         }
     }
 }

@@ -41,15 +41,15 @@ pub(crate) fn differences(world: &World, lang: Lang) -> Vec<String> {
     let delay = Millis::from_s(delay_s.unwrap_or(0));
     let is_sync_due =
         spec.start + World::creation_deadline(spec) + delay + SYNC_TIME <= world.now();
-    let mut found: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    let mut names_by_message: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for (ix, line) in &listed {
         let message = difference(world, *ix, line, &running, is_sync_due);
         if let Some((id, (host, port))) = message.zip(address(spec, *ix)) {
-            found.entry(id).or_default().push(format!("{host}:{port}"));
+            names_by_message.entry(id).or_default().push(format!("{host}:{port}"));
         }
     }
     let sentence = |(id, names)| text(lang, id, &[("names", paste::list(names).into())]);
-    found.into_iter().map(sentence).collect()
+    names_by_message.into_iter().map(sentence).collect()
 }
 
 /// The pasted servers that were running, each with its own line.
@@ -61,8 +61,8 @@ fn listed_lines(spec: &Spec) -> Vec<(ContainerIx, NodeLine)> {
         lines(spec.shared_nodes_conf.as_deref()).map(|line| (line.id, line)).gather();
     let listed = spec.servers().filter_map(|(ix, server)| {
         spec.container(ix).filter(|container| !container.starts_stopped)?.listed_address()?;
-        let own = lines(server.nodes_conf.as_deref()).find(|line| line.flags.has(Flags::MYSELF));
-        Some((ix, own.or_else(|| shared.remove(&server.node_id?))?))
+        let own_line = lines(server.nodes_conf.as_deref()).find(|line| line.flags.has(Flags::MYSELF));
+        Some((ix, own_line.or_else(|| shared.remove(&server.node_id?))?))
     });
     listed.collect()
 }

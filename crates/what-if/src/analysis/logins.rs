@@ -10,7 +10,7 @@ use slotlab_common::model::config::AclUser;
 /// A user whose password is known only as a hash is left out.
 #[inline(never)]
 pub(super) fn logins(config: &Config) -> Vec<Vec<String>> {
-    let (users, known) = (config.users(), passwords(config));
+    let (users, known_passwords) = (config.users(), passwords(config));
     let replication_user = config.get("masteruser").unwrap_or_default();
     let rank = |user: &AclUser| {
         if user.name == AclUser::DEFAULT {
@@ -28,7 +28,7 @@ pub(super) fn logins(config: &Config) -> Vec<Vec<String>> {
         let password = if user.nopass {
             name.as_ref().map(|_| "nopass".to_owned())
         } else {
-            Some(known.iter().find(|password| user.accepts(password.as_bytes()))?.clone())
+            Some(known_passwords.iter().find(|password| user.accepts(password.as_bytes()))?.clone())
         };
         user.enabled.then(|| name.into_iter().chain(password).collect())
     };
@@ -39,8 +39,8 @@ pub(super) fn logins(config: &Config) -> Vec<Vec<String>> {
 /// Whether the user may run RPUSH, which the simulated clients send, on some key.
 fn may_write(user: &AclUser) -> bool {
     let subjects = ["rpush", "@write", "@list", "@fast"];
-    let last = user.commands.iter().rfind(|(_, subject)| subjects.contains(&subject.as_str()));
-    last.map_or(user.all_commands, |(is_allowed, _)| *is_allowed)
+    let last_rule = user.commands.iter().rfind(|(_, subject)| subjects.contains(&subject.as_str()));
+    last_rule.map_or(user.all_commands, |(is_allowed, _)| *is_allowed)
         && user.key_rules().iter().any(|rule| !rule.starts_with("%R"))
 }
 

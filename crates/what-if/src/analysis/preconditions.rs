@@ -69,13 +69,13 @@ pub(super) fn check_layout(cluster: &Cluster, copy: &World) -> Result<(), Error>
 /// Fails if a node redirects clients to a hostname that another does not announce. The writers are never redirected.
 pub(super) fn check_endpoints(cluster: &Cluster, world: &World) -> Result<(), Error> {
     const DIRECTIVE: &str = "cluster-preferred-endpoint-type";
-    let with = |name, value| {
-        let has = |it: &&Member| {
+    let member_with = |name, value| {
+        let has_value = |it: &&Member| {
             world.node(it.ix).and_then(|node| node.config().get(name)).as_deref() == Some(value)
         };
-        cluster.members.iter().find(has)
+        cluster.members.iter().find(has_value)
     };
-    let Some(member) = with("cluster-announce-hostname", "").and(with(DIRECTIVE, "hostname"))
+    let Some(member) = member_with("cluster-announce-hostname", "").and(member_with(DIRECTIVE, "hostname"))
     else {
         return Ok(());
     };
@@ -114,10 +114,10 @@ pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Err
         copy.history().writes().filter(is_measured).map(|it| (it.slot(), it)).collect();
     for master in cluster.masters() {
         let slot = master.hash_tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
-        let own = || writes.iter().filter(|(it, _)| *it == slot).map(|(_, write)| *write);
-        let acknowledged = own().filter(|it| it.outcome == Outcome::Acknowledged).count() as u64;
+        let master_writes = || writes.iter().filter(|(it, _)| *it == slot).map(|(_, write)| *write);
+        let acknowledged = master_writes().filter(|it| it.outcome == Outcome::Acknowledged).count() as u64;
         if acknowledged < cluster.write_rate * MEASURE_TIME.0 / 1000 * MIN_RATE / 100 {
-            let error = own().find_map(|write| write.reply()?.as_error());
+            let error = master_writes().find_map(|write| write.reply()?.as_error());
             return Err(too_few_writes(cluster, master, acknowledged, error));
         }
     }
@@ -133,13 +133,13 @@ pub(super) fn check_client(cluster: &Cluster, settled: &World) -> Result<(), Err
         _ = copy.apply(&application::start(cluster, client, master, place), &mut ());
     }
     copy.run_until(copy.now() + application::MAP_AGE + clients::connect_time(cluster), &mut ());
-    let ended = application::calls(&copy).filter(|call| call.ended_at.is_some());
-    let calls: Vec<_> = ended.map(|call| (call.slot(), call)).collect();
+    let ended_calls = application::calls(&copy).filter(|call| call.ended_at.is_some());
+    let calls: Vec<_> = ended_calls.map(|call| (call.slot(), call)).collect();
     for master in cluster.masters() {
         let slot = master.hash_tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
-        let last = calls.iter().rfind(|(it, _)| *it == slot).map(|(_, call)| *call);
-        let error = last.and_then(Operation::caller_error);
-        let id = match last {
+        let last_call = calls.iter().rfind(|(it, _)| *it == slot).map(|(_, call)| *call);
+        let error = last_call.and_then(Operation::caller_error);
+        let id = match last_call {
             Some(call) if call.outcome == Outcome::Acknowledged => continue,
             Some(call)
                 if call.was_redirected() && client.preset().library == Library::Standalone =>

@@ -97,12 +97,12 @@ impl Script {
             return Err(ScriptError::TooLarge { max: MAX_BYTES });
         }
         let is_shell = |word| ["sh", "bash", "ash", "dash"].contains(&program(word));
-        if let Some(first) = text.lines().next().and_then(|line| line.strip_prefix("#!"))
-            && !first.split_whitespace().any(is_shell)
+        if let Some(shebang) = text.lines().next().and_then(|line| line.strip_prefix("#!"))
+            && !shebang.split_whitespace().any(is_shell)
         {
             return Err(ScriptError::NotSimulated {
                 line: 1,
-                feature: first.trim().chars().take(80).collect(),
+                feature: shebang.trim().chars().take(80).collect(),
             });
         }
         match check_syntax(&text) {
@@ -174,12 +174,12 @@ impl Script {
     }
 
     #[inline(never)]
-    fn run_while(&self, world: &mut World, goes_on: fn(&World) -> bool) {
+    fn run_while(&self, world: &mut World, should_continue: fn(&World) -> bool) {
         let deadline = world.now() + MAX_DURATION;
         for action in self.actions() {
             world.apply(&action, &mut ()).expect("the host can always run a job");
         }
-        while Script::progress(world).end.is_none() && goes_on(world) {
+        while Script::progress(world).end.is_none() && should_continue(world) {
             if !world.step_event(deadline, &mut ()) {
                 return world.run_until(deadline, &mut ());
             }
@@ -260,25 +260,25 @@ impl ScriptError {
     /// The error message in `lang`. `Display` gives it in English.
     #[inline(never)]
     pub fn message(&self, lang: Lang) -> String {
-        let at = |line: &u32| ("line", line.to_string().into());
+        let line_arg = |line: &u32| ("line", line.to_string().into());
         match self {
             ScriptError::Empty => word(lang, "procedure-empty"),
             ScriptError::TooLarge { max } => {
                 text(lang, "procedure-too-large", &[("max", (*max as u64 >> 10).into())])
             }
-            ScriptError::Syntax { line } => text(lang, "procedure-syntax", &[at(line)]),
+            ScriptError::Syntax { line } => text(lang, "procedure-syntax", &[line_arg(line)]),
             ScriptError::NotSimulated { line, feature } => text(
                 lang,
                 "procedure-not-simulated",
-                &[at(line), ("what", feature.as_str().into())],
+                &[line_arg(line), ("what", feature.as_str().into())],
             ),
-            ScriptError::WaitsForInput { line } => text(lang, "procedure-input", &[at(line)]),
+            ScriptError::WaitsForInput { line } => text(lang, "procedure-input", &[line_arg(line)]),
             ScriptError::NeverEnds { line } => {
                 let minutes = ("minutes", (MAX_DURATION.0 / 60_000).into());
                 text(
                     lang,
                     "procedure-never-ends",
-                    &[at(line), minutes, ("calls", MAX_CALLS.into())],
+                    &[line_arg(line), minutes, ("calls", MAX_CALLS.into())],
                 )
             }
             ScriptError::Failed { line, code, output } => {
@@ -288,7 +288,7 @@ impl ScriptError {
                     lang,
                     id,
                     &[
-                        at(line),
+                        line_arg(line),
                         ("code", code.to_string().into()),
                         ("output", output.as_str().into()),
                     ],

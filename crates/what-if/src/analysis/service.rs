@@ -11,23 +11,23 @@ use slotlab_engine::sim::availability::{SlotAvailability, SlotSpan};
 const MAX_DELAY: Millis = Millis(1000);
 
 /// How many slots refuse writes or do not answer.
-pub(super) fn unserved(world: &World, service: &SlotAvailability) -> u32 {
-    service.spans.iter().filter(|span| !is_served(world, span)).map(SlotSpan::count).sum()
+pub(super) fn unserved(world: &World, availability: &SlotAvailability) -> u32 {
+    availability.spans.iter().filter(|span| !is_served(world, span)).map(SlotSpan::count).sum()
 }
 
 /// Whether `WAIT` for this many replicas times out on a master.
 pub(super) fn lacks_replicas(
     world: &World,
     master: ContainerIx,
-    wait: u32,
-    gone: &[ContainerIx],
+    required_replicas: u32,
+    unavailable: &[ContainerIx],
 ) -> bool {
     let states = world
         .container_ixs()
-        .filter(|ix| !gone.contains(ix))
+        .filter(|ix| !unavailable.contains(ix))
         .filter_map(|ix| NodeState::of(world, ix));
-    0 < wait
-        && states.filter(|it| it.is_synced && it.master == Some(master)).count() < wait as usize
+    0 < required_replicas
+        && states.filter(|it| it.is_synced && it.master == Some(master)).count() < required_replicas as usize
 }
 
 /// Measures downtime. It must be updated after every event and every tick.
@@ -62,32 +62,32 @@ impl DowntimeMeter {
     }
 
     #[inline]
-    pub(super) fn after_event(&mut self, world: &World, gone: &[ContainerIx]) {
+    pub(super) fn after_event(&mut self, world: &World, unavailable: &[ContainerIx]) {
         if self.version != world.availability_revision() {
-            self.measure(world, gone);
+            self.measure(world, unavailable);
         }
     }
 
     /// Measures again if replication links or open slots matter, since the world's change counter does not track them.
-    pub(super) fn after_tick(&mut self, world: &World, gone: &[ContainerIx]) {
+    pub(super) fn after_tick(&mut self, world: &World, unavailable: &[ContainerIx]) {
         if 0 < self.wait_replicas || self.has_open_slots {
-            self.measure(world, gone);
+            self.measure(world, unavailable);
         }
     }
 
-    pub(super) fn measure(&mut self, world: &World, gone: &[ContainerIx]) {
+    pub(super) fn measure(&mut self, world: &World, unavailable: &[ContainerIx]) {
         self.count_until(world.now());
-        let (service, wait) = (world.availability(), self.wait_replicas);
+        let (availability, required_replicas) = (world.availability(), self.wait_replicas);
         let is_down = |span: &SlotSpan| {
             !is_served(world, span)
-                || span.owner.is_some_and(|ix| lacks_replicas(world, ix, wait, gone))
+                || span.owner.is_some_and(|ix| lacks_replicas(world, ix, required_replicas, unavailable))
         };
-        let broken = broken_migrations(world, &service, gone);
+        let broken = broken_migrations(world, &availability, unavailable);
         self.unserved_slots =
-            service.spans.iter().filter(|it| is_down(it)).map(SlotSpan::count).sum::<u32>()
-                + broken.iter().filter(|slot| !is_down(service.of(*slot))).count() as u32;
+            availability.spans.iter().filter(|it| is_down(it)).map(SlotSpan::count).sum::<u32>()
+                + broken.iter().filter(|slot| !is_down(availability.of(*slot))).count() as u32;
         self.delayed_slots =
-            if self.unserved_slots == 0 { service.up() - service.served() } else { 0 };
+            if self.unserved_slots == 0 { availability.up() - availability.served() } else { 0 };
         if self.delayed_slots == 0 {
             self.delay_us = (0, 0);
         }

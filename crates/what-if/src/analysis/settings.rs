@@ -58,10 +58,10 @@ impl Cluster {
         match name.as_str() {
             LATENCY => {
                 let base_us = parse_micros(&name, value, 0..=MAX_LATENCY_MS)?;
-                let usual = Latency::default();
+                let default_latency = Latency::default();
                 self.spec.latency = Latency {
-                    base_us: base_us.max(usual.base_us),
-                    jitter_us: usual.jitter_us.max(base_us / 5),
+                    base_us: base_us.max(default_latency.base_us),
+                    jitter_us: default_latency.jitter_us.max(base_us / 5),
                 };
             }
             SERVER => {

@@ -82,8 +82,8 @@ impl Simulation {
 
     /// Writes these keys. One in a migrating slot is redirected, and left out.
     pub(super) fn store(&mut self, cluster: &Cluster, mut keys: Vec<String>) {
-        let service = self.world.availability();
-        let owner = |key: &String| service.of(Slot::of(key.as_bytes())).owner;
+        let availability = self.world.availability();
+        let owner = |key: &String| availability.of(Slot::of(key.as_bytes())).owner;
         for (key, ix) in keys.iter().filter_map(|key| Some((key, owner(key)?))) {
             self.apply_action(clients::command(&self.world, ix, &["RPUSH", key, "1"]), &mut ());
         }
@@ -100,11 +100,11 @@ impl Simulation {
     ) -> Option<ActionResult> {
         let now = self.world.now();
         self.world.run_until(now, log);
-        let done = self.world.apply(&action, log).ok();
+        let result = self.world.apply(&action, log).ok();
         self.world.run_until(now, log);
         self.actions
-            .extend(done.is_some().then(|| (now.micros_since(self.world.spec().start), action)));
-        done
+            .extend(result.is_some().then(|| (now.micros_since(self.world.spec().start), action)));
+        result
     }
 
     pub(super) fn advance(&mut self, span: Millis, log: &mut dyn Log) {

@@ -148,7 +148,7 @@ impl Tally {
         for (downtime, count) in &other.downtimes {
             *self.downtimes.entry(*downtime).or_default() += count;
         }
-        self.verdicts.iter_mut().zip(other.verdicts).for_each(|(own, count)| *own += count);
+        self.verdicts.iter_mut().zip(other.verdicts).for_each(|(total, count)| *total += count);
         self.lost_writes = union(self.lost_writes, other.lost_writes);
         self.client.merge(&other.client);
         self.has_unknown_loss |= other.has_unknown_loss;

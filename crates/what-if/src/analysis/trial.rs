@@ -91,9 +91,9 @@ impl Limits {
         let timeout = configs().map(|it| it.cluster_node_timeout.0.min(600_000)).max().unwrap_or(0);
         let restart = if impact.may_restart() { RESTART_TIME.0 } else { 0 };
         let detection = restart + 2 * timeout + 1500 + 4 * latency.0;
-        let limited = configs().filter(|config| 0 < config.min_replicas_to_write);
+        let with_min_replicas = configs().filter(|config| 0 < config.min_replicas_to_write);
         let lag =
-            limited.map(|it| it.min_replicas_max_lag.min(600) * 1000 + 2500).max().unwrap_or(0);
+            with_min_replicas.map(|it| it.min_replicas_max_lag.min(600) * 1000 + 2500).max().unwrap_or(0);
         let sync =
             configs().map(|it| it.repl_diskless_sync_delay.min(600) * 1000).max().unwrap_or(0);
         let stable = match impact.fault {
@@ -137,14 +137,14 @@ pub(super) fn run(cluster: &Cluster, copy: Simulation, case: &Case) -> (Outcome,
 /// disappear.
 pub(super) fn record(cluster: &Cluster, case: &Case, seed: u64) -> Recording {
     let copy = Simulation::settled(cluster, seed);
-    let zero = copy.world.now();
+    let clock_origin = copy.world.now();
     let (outcome, mut copy) = run(cluster, copy, case);
     copy.advance(RECORDING_TAIL, &mut ());
     if case.fault == Fault::Isolate && outcome.lost_writes.is_some() {
         copy.apply_action(Action::RemoveRule(isolation(&case.nodes)), &mut ());
         copy.advance(Millis(RECORDING_TAIL_AFTER_HEAL.0 + cluster.node_timeout().0 / 2), &mut ());
     }
-    copy.recording(cluster, zero)
+    copy.recording(cluster, clock_origin)
 }
 
 /// Places the writers: one outside the fault for each failing master, or for one shard if no master fails. An isolated
@@ -155,9 +155,9 @@ fn writers<'a>(cluster: &'a Cluster, world: &World, case: &Case) -> Vec<(&'a Mem
     let failing = || cluster.masters().filter(|master| affected.contains(&master.ix));
     let nearest =
         affected.iter().find_map(|ix| cluster.master_of(*ix)).or(cluster.masters().next());
-    let written = failing().chain(nearest.filter(|_| failing().next().is_none()));
-    let beside = failing().filter(|_| case.fault == Fault::Isolate);
-    written.map(|it| (it, outside)).chain(beside.map(|it| (it, Place::Container(it.ix)))).collect()
+    let target_masters = failing().chain(nearest.filter(|_| failing().next().is_none()));
+    let isolated = failing().filter(|_| case.fault == Fault::Isolate);
+    target_masters.map(|it| (it, outside)).chain(isolated.map(|it| (it, Place::Container(it.ix)))).collect()
 }
 
 impl Trial {
@@ -228,14 +228,14 @@ impl Trial {
         case.actions(cluster, &self.copy.world)
             .into_iter()
             .for_each(|action| self.apply_action(action));
-        let (span, end): (_, fn(ContainerIx) -> Action) = match case.fault {
+        let (span, undo_action): (_, fn(ContainerIx) -> Action) = match case.fault {
             Fault::Pause(span) => (span, Action::Resume),
             Fault::Crash if !case.has_restart_policy() => (RESTART_DELAY, Action::Start),
             _ => return,
         };
         let until = self.world().now() + span;
         while self.step(until) {}
-        case.nodes.iter().for_each(|ix| self.apply_action(end(*ix)));
+        case.nodes.iter().for_each(|ix| self.apply_action(undo_action(*ix)));
     }
 
     /// Handles the next event. If there is none before `until`, time passes until then, and it returns false.
@@ -264,7 +264,7 @@ impl Trial {
         let mut outcome = self.outcome(cluster, causes);
         if let Some(applications) = self.applications.clone() {
             let downtime = match outcome.downtime {
-                Some(own) if RECOVERY_LIMIT < own && !self.impact.has_script => {
+                Some(cluster_downtime) if RECOVERY_LIMIT < cluster_downtime && !self.impact.has_script => {
                     Err(ClientCause::ClusterDown)
                 }
                 Some(_) => self.wait_for(&applications),
@@ -301,7 +301,7 @@ impl Trial {
     }
 
     fn outcome(&mut self, cluster: &Cluster, mut causes: Vec<Cause>) -> Outcome {
-        let (world, gone) = (&self.copy.world, &self.impact.unavailable);
+        let (world, lost_nodes) = (&self.copy.world, &self.impact.unavailable);
         let (mut downtime, full_outage) = self.meter.read(world.now());
         let mut slots_down = if causes.is_empty() {
             self.meter.peak
@@ -324,7 +324,7 @@ impl Trial {
             }
         }
         let is_up = causes.is_empty();
-        let has_lost_data = data::is_any_lost(world, &self.copy.keys, gone);
+        let has_lost_data = data::is_any_lost(world, &self.copy.keys, lost_nodes);
         if has_lost_data && !causes.contains(&Cause::DiskLost) {
             causes.push(cause::of_data_loss(&self.impact, self.log.promotions));
         }
@@ -332,7 +332,7 @@ impl Trial {
             downtime: is_up.then_some(downtime),
             full_outage: (self.meter.unserved_slots < Slot::COUNT.into()).then_some(full_outage),
             slots_down,
-            lost_writes: clients::lost_writes(world, gone),
+            lost_writes: clients::lost_writes(world, lost_nodes),
             has_lost_data,
             promotions: self.log.promotions,
             causes,

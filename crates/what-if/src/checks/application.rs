@@ -25,8 +25,8 @@ impl<'a> CheckContext<'a> {
         CheckValue::Bool(self.application_outages().last().is_some_and(|it| it.to.is_some()))
     }
     pub(super) fn application_restarted(&self) -> CheckValue {
-        let failure = self.service_history.iter().find(|(at, service)| {
-            self.since <= *at && service.spans.iter().any(|span| span.status != SlotStatus::Served)
+        let failure = self.service_history.iter().find(|(at, availability)| {
+            self.since <= *at && availability.spans.iter().any(|span| span.status != SlotStatus::Served)
         });
         let mut later = self.entries().filter(|it| failure.is_some_and(|(at, _)| *at < it.at));
         CheckValue::Bool(

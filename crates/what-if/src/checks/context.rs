@@ -21,7 +21,7 @@ pub struct CheckContext<'a> {
     pub world: &'a World,
     /// The log entries since the part began.
     pub log: &'a [Entry],
-    /// The service that clients get for each slot, with the time of each change since the run's start.
+    /// The availability of each slot, with the time of each change since the run's start.
     pub service_history: &'a [(Time, SlotAvailability)],
     /// The time at which the part began.
     pub since: Time,
@@ -73,7 +73,7 @@ impl<'a> CheckContext<'a> {
     }
     fn server_events(&self) -> impl Iterator<Item = (ContainerIx, &'a ServerEvent)> {
         self.entries().filter_map(|entry| match (entry.source, entry.server_event()) {
-            (EntrySource::Container(ix), Some(fact)) => Some((ix, fact)),
+            (EntrySource::Container(ix), Some(event)) => Some((ix, event)),
             _ => None,
         })
     }
@@ -82,7 +82,7 @@ impl<'a> CheckContext<'a> {
         Some(&self.service_history.get(next.checked_sub(1)?)?.1)
     }
     pub(super) fn spans(&self) -> impl Iterator<Item = &'a SlotSpan> {
-        self.service_at(self.now).into_iter().flat_map(|service| &service.spans)
+        self.service_at(self.now).into_iter().flat_map(|availability| &availability.spans)
     }
     /// The servers that own slots.
     pub(super) fn owners(&self) -> Vec<ContainerIx> {
@@ -142,18 +142,18 @@ impl<'a> CheckContext<'a> {
         CheckValue::Number(self.served_slot_count())
     }
     pub(super) fn serves(&self, args: &[CheckValue]) -> CheckValue {
-        let service = self.service_at(self.now);
+        let availability = self.service_at(self.now);
         CheckValue::Bool(
-            service.is_some_and(|own| own.of(slot_arg(args)).status == SlotStatus::Served),
+            availability.is_some_and(|it| it.of(slot_arg(args)).status == SlotStatus::Served),
         )
     }
     pub(super) fn master_of(&self, args: &[CheckValue]) -> CheckValue {
-        self.name_value(self.service_at(self.now).and_then(|own| own.of(slot_arg(args)).owner))
+        self.name_value(self.service_at(self.now).and_then(|availability| availability.of(slot_arg(args)).owner))
     }
     pub(super) fn slots(&self, args: &[CheckValue]) -> CheckValue {
         let ix = self.find(text(args, 0));
-        let own = self.spans().filter(|span| span.owner.is_some() && span.owner == ix);
-        CheckValue::Number(own.map(|span| i64::from(span.count())).sum())
+        let owned_spans = self.spans().filter(|span| span.owner.is_some() && span.owner == ix);
+        CheckValue::Number(owned_spans.map(|span| i64::from(span.count())).sum())
     }
     pub(super) fn slot(args: &[CheckValue]) -> CheckValue {
         CheckValue::Number(i64::from(slot_arg(args).number()))
@@ -163,11 +163,11 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn keys_in_slot(&self, args: &[CheckValue]) -> CheckValue {
         let slot = slot_arg(args);
-        let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
+        let owner = self.service_at(self.now).and_then(|availability| self.world.node(availability.of(slot).owner?));
         number(owner.map_or(0, |node| node.keyspace().count_in_slot(slot)))
     }
     pub(super) fn masters(&self) -> CheckValue {
-        number(self.service_at(self.now).map_or(0, |service| service.owners().len()))
+        number(self.service_at(self.now).map_or(0, |availability| availability.owners().len()))
     }
     pub(super) fn moved_slots(&self) -> CheckValue {
         let (Some(then), Some(now)) = (self.service_at(self.since), self.service_at(self.now))
@@ -198,11 +198,11 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn replicas(&self, args: &[CheckValue]) -> CheckValue {
         let id = self.node(args).map(|node| node.cluster().myself());
-        let copies = |node: &Node| {
+        let is_synced_replica = |node: &Node| {
             let master = node.cluster().my_master();
             master.is_some() && master == id && node.replication().link_is_up()
         };
-        number(self.world.nodes().filter(|(_, node)| copies(node)).count())
+        number(self.world.nodes().filter(|(_, node)| is_synced_replica(node)).count())
     }
     pub(super) fn members(&self) -> CheckValue {
         let known = self.world.nodes().map(|(_, node)| node.cluster().known_count());
@@ -238,15 +238,15 @@ impl<'a> CheckContext<'a> {
         number(self.node(args).map_or(0, keys_in_fullest_slot))
     }
     pub(super) fn share_slot(&self, args: &[CheckValue]) -> CheckValue {
-        let has = |key: &[u8], nth| {
+        let contains_arg = |key: &[u8], nth| {
             String::from_utf8_lossy(key).to_lowercase().contains(&text(args, nth).to_lowercase())
         };
         let mut masters = self.owners().into_iter().filter_map(|ix| self.world.node(ix));
         CheckValue::Bool(masters.any(|node| {
             let keys = || node.keyspace().entries().map(|(key, _)| key);
             let mut slots = SlotSet::EMPTY;
-            keys().filter(|key| has(key, 1)).for_each(|key| _ = slots.insert(Slot::of(key)));
-            keys().any(|key| has(key, 0) && !has(key, 1) && slots.contains(Slot::of(key)))
+            keys().filter(|key| contains_arg(key, 1)).for_each(|key| _ = slots.insert(Slot::of(key)));
+            keys().any(|key| contains_arg(key, 0) && !contains_arg(key, 1) && slots.contains(Slot::of(key)))
         }))
     }
     pub(super) fn total_keys(&self) -> CheckValue {
@@ -262,7 +262,7 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn imported_atomically(&self, args: &[CheckValue]) -> CheckValue {
         let slot = slot_arg(args);
-        let owner = self.service_at(self.now).and_then(|own| self.world.node(own.of(slot).owner?));
+        let owner = self.service_at(self.now).and_then(|availability| self.world.node(availability.of(slot).owner?));
         CheckValue::Bool(owner.into_iter().flat_map(Node::slot_migrations).any(|job| {
             let is_done = matches!(job.state, JobState::Completed | JobState::Success);
             is_done && job.is_import && job.slots.contains(slot)
@@ -270,11 +270,11 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn masters_together(&self) -> CheckValue {
         let owners = self.owners();
-        let beside = |ix: &ContainerIx| {
+        let masters_on_host = |ix: &ContainerIx| {
             let machine = self.servers_beside(*ix);
-            owners.iter().filter(|own| machine.contains(own)).count()
+            owners.iter().filter(|owner| machine.contains(owner)).count()
         };
-        number(owners.iter().map(beside).max().unwrap_or(0))
+        number(owners.iter().map(masters_on_host).max().unwrap_or(0))
     }
     pub(super) fn survives(&self, scope: Scope) -> CheckValue {
         CheckValue::Bool(survival::survives(self.world, scope).is_ok())
@@ -299,22 +299,22 @@ impl<'a> CheckContext<'a> {
     fn has_event_about(
         &self,
         args: &[CheckValue],
-        is: impl Fn(&ServerEvent) -> Option<slotlab_common::primitives::NodeId>,
+        peer_of: impl Fn(&ServerEvent) -> Option<slotlab_common::primitives::NodeId>,
     ) -> CheckValue {
         let ix = self.find(text(args, 0));
-        let mut peers = self.server_events().filter_map(|(_, fact)| is(fact));
+        let mut peers = self.server_events().filter_map(|(_, event)| peer_of(event));
         CheckValue::Bool(
             ix.is_some() && peers.any(|peer| self.world.container_of_any_id(peer) == ix),
         )
     }
     pub(super) fn suspected(&self, args: &[CheckValue]) -> CheckValue {
-        self.has_event_about(args, |fact| match fact {
+        self.has_event_about(args, |event| match event {
             ServerEvent::Pfail { peer } => Some(*peer),
             _ => None,
         })
     }
     pub(super) fn failed(&self, args: &[CheckValue]) -> CheckValue {
-        self.has_event_about(args, |fact| match fact {
+        self.has_event_about(args, |event| match event {
             ServerEvent::Fail { peer, .. } => Some(*peer),
             _ => None,
         })
@@ -330,18 +330,18 @@ impl<'a> CheckContext<'a> {
         }))
     }
     pub(super) fn elections(&self) -> CheckValue {
-        let asked = self
+        let started = self
             .server_events()
-            .filter(|(_, fact)| matches!(fact, ServerEvent::ElectionStarted { .. }));
-        number(asked.count())
+            .filter(|(_, event)| matches!(event, ServerEvent::ElectionStarted { .. }));
+        number(started.count())
     }
     fn became_masters(&self) -> impl Iterator<Item = ContainerIx> {
-        let promoted = |fact: &ServerEvent| matches!(fact, ServerEvent::Promoted { .. });
-        self.server_events().filter(move |(_, fact)| promoted(fact)).map(|(ix, _)| ix)
+        let promoted = |event: &ServerEvent| matches!(event, ServerEvent::Promoted { .. });
+        self.server_events().filter(move |(_, event)| promoted(event)).map(|(ix, _)| ix)
     }
     pub(super) fn promoted(&self, args: &[CheckValue]) -> CheckValue {
         let ix = self.find(text(args, 0));
-        CheckValue::Bool(self.became_masters().any(|own| Some(own) == ix))
+        CheckValue::Bool(self.became_masters().any(|it| Some(it) == ix))
     }
     pub(super) fn promotions(&self) -> CheckValue {
         number(self.became_masters().count())
@@ -350,14 +350,14 @@ impl<'a> CheckContext<'a> {
     /// The total time since the part began during which a slot was not served.
     pub fn outage(&self, args: &[CheckValue]) -> CheckValue {
         let slot = slot_arg(args);
-        let mut lasted = 0;
-        for (nth, (at, service)) in self.service_history.iter().enumerate() {
+        let mut total_us = 0;
+        for (nth, (at, availability)) in self.service_history.iter().enumerate() {
             let next = self.service_history.get(nth + 1).map_or(self.now, |(next, _)| *next);
             let (from, to) = ((*at).max(self.since), next.min(self.now));
-            if service.of(slot).status != SlotStatus::Served {
-                lasted += to.micros_since(from);
+            if availability.of(slot).status != SlotStatus::Served {
+                total_us += to.micros_since(from);
             }
         }
-        CheckValue::Duration(lasted)
+        CheckValue::Duration(total_us)
     }
 }

@@ -41,8 +41,8 @@ impl LessonError {
         self.args.push((name, value.into()));
         self
     }
-    pub(super) fn with_suggestion(self, near: Option<&str>) -> LessonError {
-        LessonError { suggestion: near.map(str::to_owned), ..self }
+    pub(super) fn with_suggestion(self, nearest: Option<&str>) -> LessonError {
+        LessonError { suggestion: nearest.map(str::to_owned), ..self }
     }
     /// The error for a word that is not among `known`, with the most similar one as a suggestion.
     pub fn unknown<'a>(

@@ -45,32 +45,32 @@ pub enum Expression {
 
 impl Expression {
     /// Whether it is known to be true. Returns `false` if that depends on operations which the history has dropped.
-    pub fn holds(&self, seen: &CheckContext<'_>) -> bool {
-        self.value(seen) == CheckValue::Bool(true) && !self.is_unknown(seen)
+    pub fn holds(&self, context: &CheckContext<'_>) -> bool {
+        self.value(context) == CheckValue::Bool(true) && !self.is_unknown(context)
     }
     /// Whether operations that the history lacks could change the value.
-    pub fn is_unknown(&self, seen: &CheckContext<'_>) -> bool {
-        if !lacks_writes(seen.world.history()) {
+    pub fn is_unknown(&self, context: &CheckContext<'_>) -> bool {
+        if !lacks_writes(context.world.history()) {
             return false;
         }
-        let is_unproven = || self.value(seen) != CheckValue::Bool(true);
+        let is_unproven = || self.value(context) != CheckValue::Bool(true);
         match self {
             Expression::Literal(_) | Expression::Used(_) => false,
-            Expression::Call(word, operands) => {
-                word.reads_history && is_unproven() || operands.iter().any(|it| it.is_unknown(seen))
+            Expression::Call(function, operands) => {
+                function.reads_history && is_unproven() || operands.iter().any(|it| it.is_unknown(context))
             }
             Expression::Answered(_) => is_unproven(),
-            Expression::Not(ask) => ask.is_unknown(seen),
+            Expression::Not(inner) => inner.is_unknown(context),
             Expression::Logical(a, is_and, b) => {
-                let decides = |it: &Expression| !it.is_unknown(seen) && it.holds(seen) != *is_and;
-                (a.is_unknown(seen) || b.is_unknown(seen)) && !decides(a) && !decides(b)
+                let decides = |it: &Expression| !it.is_unknown(context) && it.holds(context) != *is_and;
+                (a.is_unknown(context) || b.is_unknown(context)) && !decides(a) && !decides(b)
             }
             // A count is a lower bound, which is enough if it already exceeds the other side.
-            Expression::Compare(a, _, b) => [(a, b), (b, a)].iter().any(|(own, other)| {
-                own.is_unknown(seen) && (own.is_computed() || own.value(seen) <= other.value(seen))
+            Expression::Compare(a, _, b) => [(a, b), (b, a)].iter().any(|(side, other)| {
+                side.is_unknown(context) && (side.is_computed() || side.value(context) <= other.value(context))
             }),
-            Expression::Within(ask, span) => {
-                is_unproven() && seen.moments(*span).any(|at| ask.is_unknown(&seen.at(at)))
+            Expression::Within(inner, span) => {
+                is_unproven() && context.moments(*span).any(|at| inner.is_unknown(&context.at(at)))
             }
         }
     }
@@ -78,75 +78,75 @@ impl Expression {
     /// duration which already exceeds its limit, so that waiting cannot help.
     pub fn failing_comparison(
         &self,
-        seen: &CheckContext<'_>,
+        context: &CheckContext<'_>,
     ) -> Option<(&'static str, CheckValue, bool)> {
         match self {
             Expression::Logical(a, true, b) => {
-                if a.holds(seen) { b } else { a }.failing_comparison(seen)
+                if a.holds(context) { b } else { a }.failing_comparison(context)
             }
-            Expression::Compare(a, _, b) if !self.holds(seen) => {
-                let Expression::Call(word, _) = **a else { return None };
-                let value = a.value(seen);
-                let too_long = word.supports_past
+            Expression::Compare(a, _, b) if !self.holds(context) => {
+                let Expression::Call(function, _) = **a else { return None };
+                let value = a.value(context);
+                let is_too_long = function.supports_past
                     && !a.is_computed()
                     && !b.is_computed()
-                    && word.result_type == ExpressionType::Duration
-                    && b.value(seen) < value;
-                Some((word.name, value, too_long))
+                    && function.result_type == ExpressionType::Duration
+                    && b.value(context) < value;
+                Some((function.name, value, is_too_long))
             }
             _ => None,
         }
     }
     /// Evaluates the expression.
-    pub fn value(&self, seen: &CheckContext<'_>) -> CheckValue {
+    pub fn value(&self, context: &CheckContext<'_>) -> CheckValue {
         CheckValue::Bool(match self {
             Expression::Literal(value) => return value.clone(),
-            Expression::Call(word, _) => match self.defined_value(seen) {
+            Expression::Call(word, _) => match self.defined_value(context) {
                 Some(value) => return value,
                 None if word.result_type == ExpressionType::Bool => false,
                 None => return NO_VALUE,
             },
-            Expression::Answered(word) => seen.answered(word),
-            Expression::Used(action) => seen.used(action),
-            Expression::Not(ask) => !ask.holds(seen) && !ask.lacks_value(seen),
-            Expression::Logical(a, true, b) => a.holds(seen) && b.holds(seen),
-            Expression::Logical(a, false, b) => a.holds(seen) || b.holds(seen),
-            Expression::Compare(a, orders, b) => {
-                let values = a.defined_value(seen).zip(b.defined_value(seen));
+            Expression::Answered(word) => context.answered(word),
+            Expression::Used(action) => context.used(action),
+            Expression::Not(inner) => !inner.holds(context) && !inner.lacks_value(context),
+            Expression::Logical(a, true, b) => a.holds(context) && b.holds(context),
+            Expression::Logical(a, false, b) => a.holds(context) || b.holds(context),
+            Expression::Compare(a, orderings, b) => {
+                let values = a.defined_value(context).zip(b.defined_value(context));
                 let order = values.and_then(|(a, b)| a.partial_cmp(&b));
-                order.is_some_and(|order| orders.contains(&order))
+                order.is_some_and(|order| orderings.contains(&order))
             }
-            Expression::Within(ask, span) => seen.moments(*span).any(|at| ask.holds(&seen.at(at))),
+            Expression::Within(inner, span) => context.moments(*span).any(|at| inner.holds(&context.at(at))),
         })
     }
 
     /// The value, or `None` for an undefined calculation and for a property of a node or slot that does not exist.
-    pub fn defined_value(&self, seen: &CheckContext<'_>) -> Option<CheckValue> {
-        let Expression::Call(word, operands) = self else { return Some(self.value(seen)) };
+    pub fn defined_value(&self, context: &CheckContext<'_>) -> Option<CheckValue> {
+        let Expression::Call(function, operands) = self else { return Some(self.value(context)) };
         let args: Vec<_> =
-            operands.iter().map(|it| it.defined_value(seen)).collect::<Option<_>>()?;
+            operands.iter().map(|it| it.defined_value(context)).collect::<Option<_>>()?;
         let exists = match args.first() {
             // A node that is yet to be added owns no slots and has not failed, but it has no host or master.
             Some(CheckValue::Text(name))
-                if word.takes_node && (word.result_name.is_some() || self.is_computed()) =>
+                if function.takes_node && (function.result_name.is_some() || self.is_computed()) =>
             {
-                seen.find(name).is_some()
+                context.find(name).is_some()
             }
             Some(CheckValue::Number(slot))
-                if self.is_computed() && word.args.first() == Some(&ExpressionType::KeyOrSlot) =>
+                if self.is_computed() && function.args.first() == Some(&ExpressionType::KeyOrSlot) =>
             {
                 (0..i64::from(Slot::COUNT)).contains(slot)
             }
             _ => true,
         };
-        let value = exists.then(|| (word.evaluate)(seen, &args))?;
-        (word.result_type == ExpressionType::Text || value != NO_VALUE).then_some(value)
+        let value = exists.then(|| (function.evaluate)(context, &args))?;
+        (function.result_type == ExpressionType::Text || value != NO_VALUE).then_some(value)
     }
 
-    fn lacks_value(&self, seen: &CheckContext<'_>) -> bool {
+    fn lacks_value(&self, context: &CheckContext<'_>) -> bool {
         self.subexpressions()
             .iter()
-            .any(|it| matches!(it, Expression::Call(..)) && it.defined_value(seen).is_none())
+            .any(|it| matches!(it, Expression::Call(..)) && it.defined_value(context).is_none())
     }
 
     /// Whether it is a call with computed arguments, which includes arithmetic.
@@ -176,14 +176,14 @@ impl Expression {
 
     fn own_name(&self) -> Option<(NameKind, &str)> {
         let (kind, literal) = match self {
-            Expression::Call(word, operands) if word.takes_node => match operands.first()? {
+            Expression::Call(function, operands) if function.takes_node => match operands.first()? {
                 Expression::Literal(first) => (NameKind::Node, first),
                 _ => return None,
             },
             Expression::Compare(a, _, b) => match (&**a, &**b) {
-                (Expression::Call(word, _), Expression::Literal(other))
-                | (Expression::Literal(other), Expression::Call(word, _)) => {
-                    (word.result_name?, other)
+                (Expression::Call(function, _), Expression::Literal(other))
+                | (Expression::Literal(other), Expression::Call(function, _)) => {
+                    (function.result_name?, other)
                 }
                 _ => return None,
             },

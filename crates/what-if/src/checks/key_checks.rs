@@ -1,4 +1,6 @@
 //! The checks about the names of keys, and about each master's share of the traffic.
+//!
+//! In the table's closures, `s` is the `CheckContext` and `a` holds the arguments.
 
 use super::key_pattern::key_set;
 use crate::checks::check_value::CheckValue;
@@ -111,13 +113,13 @@ impl Rename<'_> {
     }
 }
 
-fn names<'a>(seen: &CheckContext<'a>) -> impl Iterator<Item = &'a [u8]> {
-    let masters = seen.owners().into_iter().filter_map(|ix| seen.world.node(ix));
+fn names<'a>(context: &CheckContext<'a>) -> impl Iterator<Item = &'a [u8]> {
+    let masters = context.owners().into_iter().filter_map(|ix| context.world.node(ix));
     masters.flat_map(|node| node.keyspace().entries().map(|(key, _)| &key[..]))
 }
 
-fn key_count(seen: &CheckContext<'_>, node: ContainerIx) -> usize {
-    seen.world.node(node).map_or(0, |it| it.keyspace().len())
+fn key_count(context: &CheckContext<'_>, node: ContainerIx) -> usize {
+    context.world.node(node).map_or(0, |it| it.keyspace().len())
 }
 
 /// The numbers in a name, without leading zeros.
@@ -126,6 +128,7 @@ fn numbers(name: &[u8]) -> impl Iterator<Item = &[u8]> {
     runs.map(|run| &run[run.iter().position(|it| *it != b'0').unwrap_or(run.len() - 1)..])
 }
 
+/// Whether `new` has the letters of `old` in order, and all its numbers, as `{user}:7` has for `user:7`.
 fn keeps_name(old: &[u8], new: &[u8]) -> bool {
     let mut letters = old.iter().filter(|it| it.is_ascii_alphabetic() || !it.is_ascii());
     let mut rest = new.iter();
@@ -139,21 +142,21 @@ fn pattern(text: &str) -> Option<Vec<Vec<u8>>> {
     key_set(0, text).ok().map(|keys| keys.iter().collect())
 }
 
-fn renames<'a>(seen: &CheckContext<'a>, text: &str) -> Option<Vec<Rename<'a>>> {
-    Some(renamed(seen, &pattern(text)?).into_iter().flatten().collect())
+fn renames<'a>(context: &CheckContext<'a>, text: &str) -> Option<Vec<Rename<'a>>> {
+    Some(renamed(context, &pattern(text)?).into_iter().flatten().collect())
 }
 
-fn paired_keys(seen: &CheckContext<'_>, first: &str, second: &str) -> Option<usize> {
+fn paired_keys(context: &CheckContext<'_>, first: &str, second: &str) -> Option<usize> {
     let patterns = [pattern(first)?, pattern(second)?];
-    let found = renamed(seen, &patterns.concat());
+    let found = renamed(context, &patterns.concat());
     let (first, second) = found.split_at(patterns[0].len());
     let slot = |key: &Option<Rename<'_>>| key.as_ref().map(|it| Slot::of(it.new));
     Some(first.iter().zip(second).filter(|(a, b)| a.is_some() && slot(a) == slot(b)).count())
 }
 
 /// Finds a different existing key for each of these names.
-fn renamed<'a>(seen: &CheckContext<'a>, old: &[Vec<u8>]) -> Vec<Option<Rename<'a>>> {
-    let mut unused: Vec<_> = names(seen).map(Some).collect();
+fn renamed<'a>(context: &CheckContext<'a>, old: &[Vec<u8>]) -> Vec<Option<Rename<'a>>> {
+    let mut unused: Vec<_> = names(context).map(Some).collect();
     let mut by_number = BTreeMap::<_, Vec<usize>>::new();
     for (index, name) in unused.iter().flatten().enumerate() {
         for number in numbers(name).map(Some).chain([None]) {
@@ -180,27 +183,27 @@ fn renamed<'a>(seen: &CheckContext<'a>, old: &[Vec<u8>]) -> Vec<Option<Rename<'a
     found
 }
 
-fn hot_key<'a>(seen: &CheckContext<'a>) -> Option<&'a [u8]> {
-    traffic(seen.world)?.hot_key.as_deref()
+fn hot_key<'a>(context: &CheckContext<'a>) -> Option<&'a [u8]> {
+    traffic(context.world)?.hot_key.as_deref()
 }
 
 /// The master's share of the traffic, in percent. It is calculated, because a measured share varies and could solve a
 /// task by chance.
-fn request_share(seen: &CheckContext<'_>, master: ContainerIx) -> usize {
-    let owners = seen.owners();
-    if traffic(seen.world).is_none() || !owners.contains(&master) {
+fn request_share(context: &CheckContext<'_>, master: ContainerIx) -> usize {
+    let owners = context.owners();
+    if traffic(context.world).is_none() || !owners.contains(&master) {
         return 0;
     }
     // The hot key is requested even if it does not exist.
     let hot_owner =
-        hot_key(seen).and_then(|key| seen.service_at(seen.now)?.of(Slot::of(key)).owner);
+        hot_key(context).and_then(|key| context.service_at(context.now)?.of(Slot::of(key)).owner);
     let counts = |ix: ContainerIx| {
-        let stored = seen.world.node(ix).and_then(|it| it.keyspace().get(hot_key(seen)?));
-        [usize::from(hot_owner == Some(ix)), key_count(seen, ix) - usize::from(stored.is_some())]
+        let stored = context.world.node(ix).and_then(|it| it.keyspace().get(hot_key(context)?));
+        [usize::from(hot_owner == Some(ix)), key_count(context, ix) - usize::from(stored.is_some())]
     };
     let total = owners.into_iter().map(counts).fold([0, 0], |a, b| [a[0] + b[0], a[1] + b[1]]);
     // The hot key and all other keys get one half each, if there are both.
-    let groups = counts(master).into_iter().zip(total).filter(|(_, all)| 0 < *all);
-    let shares: Vec<f64> = groups.map(|(own, all)| own as f64 / all as f64).collect();
+    let groups = counts(master).into_iter().zip(total).filter(|(_, group_total)| 0 < *group_total);
+    let shares: Vec<f64> = groups.map(|(count, group_total)| count as f64 / group_total as f64).collect();
     (100.0 * shares.iter().sum::<f64>() / shares.len().max(1) as f64).round() as usize
 }

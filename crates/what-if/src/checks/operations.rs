@@ -21,13 +21,13 @@ impl<'a> CheckContext<'a> {
 
     /// Whether a command's final reply was `OK`, or the error with this code. The redirections that an application
     /// follows count too.
-    pub(super) fn answered(&self, word: &str) -> bool {
-        self.operations().any(|operation| match (word, operation.kind) {
+    pub(super) fn answered(&self, code: &str) -> bool {
+        self.operations().any(|operation| match (code, operation.kind) {
             ("OK", _) => operation.reply() == Some(&Reply::OK),
             (_, ClientKind::Application) => {
-                operation.attempts.iter().any(|attempt| attempt.error_code() == Some(word))
+                operation.attempts.iter().any(|attempt| attempt.error_code() == Some(code))
             }
-            _ => operation.error_code() == Some(word),
+            _ => operation.error_code() == Some(code),
         })
     }
 

@@ -16,18 +16,18 @@ const RANDOM_FUNCTION_NAMES: [&str; 5] = ["name", "student", "random", "rand", "
 impl Expression {
     /// Parses a check, which must be a Boolean expression. `line` is its line in the file, for errors.
     pub fn read(text: &str, line: usize) -> Result<Expression, LessonError> {
-        let mut reader = Parser::new(text, line)?;
-        let (ask, kind) = reader.parse_or()?;
-        reader.expect_end()?;
-        reader.expect(ExpressionType::Bool, kind)?;
-        Ok(ask)
+        let mut parser = Parser::new(text, line)?;
+        let (expression, kind) = parser.parse_or()?;
+        parser.expect_end()?;
+        parser.expect(ExpressionType::Bool, kind)?;
+        Ok(expression)
     }
     /// Parses an expression of any type, such as a value in a sentence.
     pub fn read_value(text: &str, line: usize) -> Result<Expression, LessonError> {
-        let mut reader = Parser::new(text, line)?;
-        let (ask, _) = reader.parse_or()?;
-        reader.expect_end()?;
-        Ok(ask)
+        let mut parser = Parser::new(text, line)?;
+        let (expression, _) = parser.parse_or()?;
+        parser.expect_end()?;
+        Ok(expression)
     }
 }
 
@@ -45,7 +45,7 @@ type ParseResult = Result<TypedExpression, LessonError>;
 
 /// Redis stores numbers as strings, so a key's value may stand where a number is wanted.
 fn coerce(found: TypedExpression, wanted: ExpressionType) -> TypedExpression {
-    let is_stored = matches!(found.0, Expression::Call(word, _) if word.name == "value");
+    let is_stored = matches!(found.0, Expression::Call(function, _) if function.name == "value");
     if is_stored && wanted == ExpressionType::Number {
         (Expression::Call(TO_NUMBER, vec![found.0]), wanted)
     } else {
@@ -60,28 +60,29 @@ impl Parser {
     fn error(&self, id: &'static str) -> LessonError {
         LessonError::new(self.line, id)
     }
-    fn usage_error(&self, word: &CheckFunction) -> LessonError {
-        self.error("wrong-usage").with("name", word.name).with("usage", word.usage())
+    fn usage_error(&self, function: &CheckFunction) -> LessonError {
+        self.error("wrong-usage").with("name", function.name).with("usage", function.usage())
     }
     fn next(&mut self) -> Option<ExpressionToken> {
         self.position += 1;
         self.tokens.get(self.position - 1).cloned()
     }
+    /// Consumes the next token if it is this name or symbol, and returns whether it did.
     fn eat(&mut self, name: &str) -> bool {
-        let there = match self.tokens.get(self.position) {
-            Some(ExpressionToken::Name(own)) => own == name,
-            Some(ExpressionToken::Symbol(own)) => *own == name,
+        let is_next = match self.tokens.get(self.position) {
+            Some(ExpressionToken::Name(token)) => token == name,
+            Some(ExpressionToken::Symbol(token)) => *token == name,
             _ => false,
         };
-        self.position += usize::from(there);
-        there
+        self.position += usize::from(is_next);
+        is_next
     }
     fn expect_end(&mut self) -> Result<(), LessonError> {
         match self.tokens.get(self.position) {
             None => Ok(()),
             Some(ExpressionToken::Name(name)) => {
-                let joints = ["and", "or", "within"];
-                Err(LessonError::unknown(self.line, "wrong-joint", name, joints))
+                let connectives = ["and", "or", "within"];
+                Err(LessonError::unknown(self.line, "wrong-joint", name, connectives))
             }
             Some(_) => Err(self.error("wrong-more")),
         }
@@ -94,50 +95,50 @@ impl Parser {
     }
 
     fn parse_or(&mut self) -> ParseResult {
-        let (mut ask, mut kind) = self.parse_and()?;
+        let (mut expression, mut kind) = self.parse_and()?;
         while self.eat("or") {
-            let (other, its) = self.parse_and()?;
+            let (other, other_kind) = self.parse_and()?;
             self.expect(ExpressionType::Bool, kind)?;
-            self.expect(ExpressionType::Bool, its)?;
-            (ask, kind) =
-                (Expression::Logical(ask.into(), false, other.into()), ExpressionType::Bool);
+            self.expect(ExpressionType::Bool, other_kind)?;
+            (expression, kind) =
+                (Expression::Logical(expression.into(), false, other.into()), ExpressionType::Bool);
         }
-        Ok((ask, kind))
+        Ok((expression, kind))
     }
     fn parse_and(&mut self) -> ParseResult {
-        let (mut ask, mut kind) = self.parse_unary()?;
+        let (mut expression, mut kind) = self.parse_unary()?;
         while self.eat("and") {
-            let (other, its) = self.parse_unary()?;
+            let (other, other_kind) = self.parse_unary()?;
             self.expect(ExpressionType::Bool, kind)?;
-            self.expect(ExpressionType::Bool, its)?;
-            (ask, kind) =
-                (Expression::Logical(ask.into(), true, other.into()), ExpressionType::Bool);
+            self.expect(ExpressionType::Bool, other_kind)?;
+            (expression, kind) =
+                (Expression::Logical(expression.into(), true, other.into()), ExpressionType::Bool);
         }
-        Ok((ask, kind))
+        Ok((expression, kind))
     }
     fn parse_unary(&mut self) -> ParseResult {
         if self.eat("not") {
-            let (ask, kind) = self.parse_unary()?;
+            let (expression, kind) = self.parse_unary()?;
             self.expect(ExpressionType::Bool, kind)?;
-            return Ok((Expression::Not(ask.into()), kind));
+            return Ok((Expression::Not(expression.into()), kind));
         }
-        let before = self.present_only_function.take();
-        let (ask, kind) = self.parse_comparison()?;
-        let now = std::mem::replace(&mut self.present_only_function, before);
+        let outer_function = self.present_only_function.take();
+        let (expression, kind) = self.parse_comparison()?;
+        let inner_function = std::mem::replace(&mut self.present_only_function, outer_function);
         if !self.eat("within") {
             // An operand in parentheses belongs to the comparison around it.
             if kind != ExpressionType::Bool {
-                self.present_only_function = before.or(now);
+                self.present_only_function = outer_function.or(inner_function);
             }
-            return Ok((ask, kind));
+            return Ok((expression, kind));
         }
         self.expect(ExpressionType::Bool, kind)?;
-        if let Some(word) = now {
-            return Err(self.error("wrong-within").with("name", word));
+        if let Some(name) = inner_function {
+            return Err(self.error("wrong-within").with("name", name));
         }
         match self.next() {
             Some(ExpressionToken::Duration(span)) => {
-                Ok((Expression::Within(ask.into(), span), ExpressionType::Bool))
+                Ok((Expression::Within(expression.into(), span), ExpressionType::Bool))
             }
             _ => Err(self.error("wrong-no-span").with("name", "within")),
         }
@@ -153,19 +154,19 @@ impl Parser {
             (">", &[Greater]),
         ];
         let (left, kind) = self.sum()?;
-        let Some((_, orders)) = SIGNS.into_iter().find(|(sign, _)| self.eat(sign)) else {
+        let Some((_, orderings)) = SIGNS.into_iter().find(|(sign, _)| self.eat(sign)) else {
             return Ok((left, kind));
         };
         let values = match &left {
-            Expression::Call(word, _) => word.values,
+            Expression::Call(function, _) => function.values,
             _ => &[],
         };
         let is_call = self.tokens.get(self.position + 1) == Some(&ExpressionToken::Symbol("("));
         let right = if values.is_empty() || is_call { self.sum()? } else { self.term(values)? };
-        let (right, its) = coerce(right, kind);
-        let (left, kind) = coerce((left, kind), its);
-        self.expect(kind, its)?;
-        Ok((Expression::Compare(left.into(), orders, right.into()), ExpressionType::Bool))
+        let (right, other_kind) = coerce(right, kind);
+        let (left, kind) = coerce((left, kind), other_kind);
+        self.expect(kind, other_kind)?;
+        Ok((Expression::Compare(left.into(), orderings, right.into()), ExpressionType::Bool))
     }
     fn sum(&mut self) -> ParseResult {
         self.chain(&["+", "-"], |it| it.chain(&["*", "/", "%"], |it| it.term(&[])))
@@ -196,20 +197,20 @@ impl Parser {
     }
     /// Parses an operand. `values` are the names that may appear here without quotes.
     fn term(&mut self, values: &'static [&'static str]) -> ParseResult {
-        let just = |value, kind| Ok((Expression::Literal(value), kind));
+        let literal = |value, kind| Ok((Expression::Literal(value), kind));
         match self.next() {
             Some(ExpressionToken::Number(number)) => {
-                just(CheckValue::Number(number), ExpressionType::Number)
+                literal(CheckValue::Number(number), ExpressionType::Number)
             }
             Some(ExpressionToken::Duration(span)) => {
-                just(CheckValue::Duration(span), ExpressionType::Duration)
+                literal(CheckValue::Duration(span), ExpressionType::Duration)
             }
             Some(ExpressionToken::Name(name) | ExpressionToken::Text(name))
                 if !values.is_empty() =>
             {
-                just(self.value(name, values)?, ExpressionType::Text)
+                literal(self.value(name, values)?, ExpressionType::Text)
             }
-            Some(ExpressionToken::Text(text)) => just(CheckValue::Text(text), ExpressionType::Text),
+            Some(ExpressionToken::Text(text)) => literal(CheckValue::Text(text), ExpressionType::Text),
             Some(ExpressionToken::Symbol("(")) => {
                 let inner = self.parse_or()?;
                 if !self.eat(")") {
@@ -241,9 +242,9 @@ impl Parser {
         match name {
             "never" | "answered" => {
                 let word = self.one_of("wrong-answer", &ANSWERS)?;
-                let ask = Expression::Answered(word);
-                let ask = if name == "never" { Expression::Not(ask.into()) } else { ask };
-                return Ok((ask, ExpressionType::Bool));
+                let expression = Expression::Answered(word);
+                let expression = if name == "never" { Expression::Not(expression.into()) } else { expression };
+                return Ok((expression, ExpressionType::Bool));
             }
             "used" => {
                 return Ok((
@@ -268,9 +269,9 @@ impl Parser {
             return Err(self.usage_error(word));
         }
         for (nth, kind) in word.args.iter().enumerate() {
-            let comma = nth == 0 || self.eat(",");
+            let is_separated = nth == 0 || self.eat(",");
             args.push(
-                self.argument(*kind)?.filter(|_| comma).ok_or_else(|| self.usage_error(word))?,
+                self.argument(*kind)?.filter(|_| is_separated).ok_or_else(|| self.usage_error(word))?,
             );
         }
         if !word.args.is_empty() && !self.eat(")") {

@@ -1,4 +1,6 @@
 //! The table of functions that a lesson's checks can call. `docs/reference/checks.md` is generated from it.
+//!
+//! In the table's closures, `s` is the `CheckContext` and `a` holds the arguments.
 
 pub mod actions;
 mod keys;

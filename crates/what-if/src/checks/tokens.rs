@@ -47,24 +47,24 @@ pub fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonErr
             let is_part = |c: char| c.is_alphanumeric() || c == '_' || c == '.';
             let end = rest.find(|c| !is_part(c)).unwrap_or(rest.len());
             if end == 0 {
-                let meant =
-                    FOREIGN_OPERATORS.into_iter().find(|(sign, _)| *sign == first).map(|own| own.1);
+                let suggestion =
+                    FOREIGN_OPERATORS.into_iter().find(|(sign, _)| *sign == first).map(|raw| raw.1);
                 let error = LessonError::new(line, "wrong-sign").with("found", first.to_string());
-                return Err(error.with_suggestion(meant));
+                return Err(error.with_suggestion(suggestion));
             }
-            let (own, after) = rest.split_at(end);
+            let (raw, after) = rest.split_at(end);
             // `2.5 s` is two words but one duration.
             let next = after.trim_start();
-            let unit = next.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(next.len());
-            let whole =
-                (0 < unit).then(|| parse_duration(&format!("{own}{}", &next[..unit]))).flatten();
-            match whole.filter(|_| first.is_ascii_digit()) {
+            let unit_len = next.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(next.len());
+            let duration_us =
+                (0 < unit_len).then(|| parse_duration(&format!("{raw}{}", &next[..unit_len]))).flatten();
+            match duration_us.filter(|_| first.is_ascii_digit()) {
                 Some(span) => {
                     found.push(ExpressionToken::Duration(span));
-                    rest = &next[unit..];
+                    rest = &next[unit_len..];
                 }
                 None => {
-                    found.push(word(own, line)?);
+                    found.push(word(raw, line)?);
                     rest = after;
                 }
             }

@@ -66,11 +66,11 @@ impl<'a> CheckContext<'a> {
 
     pub(super) fn replica_of(&self, args: &[CheckValue]) -> CheckValue {
         let master = self.find(text(args, 0));
-        let follows = |node: &Node| {
+        let master_of = |node: &Node| {
             node.cluster().my_master().and_then(|id| self.world.container_of_any_id(id))
         };
         let replica =
-            self.world.nodes().find(|(_, node)| master.is_some() && follows(node) == master);
+            self.world.nodes().find(|(_, node)| master.is_some() && master_of(node) == master);
         self.name_value(replica.map(|(ix, _)| ix))
     }
 
@@ -85,12 +85,12 @@ impl<'a> CheckContext<'a> {
     }
 
     pub(super) fn masters_with_remote_replica(&self) -> CheckValue {
-        let has_one = |master: &ContainerIx| {
+        let has_remote_replica = |master: &ContainerIx| {
             let host = self.servers_beside(*master);
             self.replicas_of(*master)
                 .any(|(ix, node)| !host.contains(&ix) && node.replication().link_is_up())
         };
-        number(self.owners().into_iter().filter(has_one).count())
+        number(self.owners().into_iter().filter(has_remote_replica).count())
     }
 
     pub(super) fn known_by(&self, args: &[CheckValue]) -> CheckValue {

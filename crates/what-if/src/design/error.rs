@@ -34,21 +34,21 @@ pub enum DesignError {
 impl DesignError {
     /// Its message's id and arguments.
     pub fn message(&self) -> (&'static str, Vec<(&'static str, Arg)>) {
-        let named = |name: &str| vec![("name", name.into())];
+        let name_arg = |name: &str| vec![("name", name.into())];
         match self {
-            Self::UnknownWord(word) => ("design-error-word", named(word)),
-            Self::Repeated(word) => ("design-error-repeated", named(word)),
+            Self::UnknownWord(word) => ("design-error-word", name_arg(word)),
+            Self::Repeated(word) => ("design-error-repeated", name_arg(word)),
             Self::OutOfRange(setting) => {
                 let (min, max) = setting.range().into_inner();
                 let range = vec![("min", min.to_string().into()), ("max", max.to_string().into())];
-                ("design-error-range", [named(setting.name()), range].concat())
+                ("design-error-range", [name_arg(setting.name()), range].concat())
             }
             Self::NoMaster => ("design-error-no-master", Vec::new()),
-            Self::NotAMaster(port) => ("design-error-not-a-master", named(&port.to_string())),
+            Self::NotAMaster(port) => ("design-error-not-a-master", name_arg(&port.to_string())),
             Self::TooManyNodes(max) => ("design-error-nodes", vec![("max", (*max).into())]),
             Self::TooManyHosts(max) => ("design-error-hosts", vec![("max", (*max).into())]),
             Self::FixedNodes => ("design-error-fixed", Vec::new()),
-            Self::NotOffered(setting) => ("design-error-not-offered", named(setting.name())),
+            Self::NotOffered(setting) => ("design-error-not-offered", name_arg(setting.name())),
             Self::UnsupportedCluster => ("design-error-other-cluster", Vec::new()),
             Self::NotBuilt => ("design-error-not-built", Vec::new()),
         }

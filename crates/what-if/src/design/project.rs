@@ -102,18 +102,18 @@ pub fn compose_file(design: &Design, image: &str, creation: Creation<'_>, lang: 
 
 /// A shell script with the commands that `--cluster create` would send, but with the design's roles.
 pub fn script(design: &Design, lang: Lang) -> String {
-    let cluster =
+    let cluster_command =
         |it: &DesignNode| format!("redis-cli -h {} -p {} cluster", host_address(it.host), it.port);
     let mut lines = vec![format!("# {}", word(lang, "build-file-script")), "sleep 3".into()];
     for (index, node) in design.nodes.iter().enumerate() {
         if let Some((first, last)) = design.slots(node.port) {
-            lines.push(format!("{} addslotsrange {first} {last}", cluster(node)));
+            lines.push(format!("{} addslotsrange {first} {last}", cluster_command(node)));
         }
-        lines.push(format!("{} set-config-epoch {}", cluster(node), index + 1));
+        lines.push(format!("{} set-config-epoch {}", cluster_command(node), index + 1));
     }
     if let Some((first, others)) = design.nodes.split_first() {
         let (address, port) = (host_address(first.host), first.port);
-        lines.extend(others.iter().map(|node| format!("{} meet {address} {port}", cluster(node))));
+        lines.extend(others.iter().map(|node| format!("{} meet {address} {port}", cluster_command(node))));
     }
     // Wait until the replicas know all slots: a spare replica that learns of a master's slots late may take it for an
     // orphaned master and migrate.
@@ -121,14 +121,14 @@ pub fn script(design: &Design, lang: Lang) -> String {
         |port| design.nodes.iter().filter(|it| it.role == Role::Replica(Some(port))).count();
     if design.masters().any(|master| 1 < replicas(master.port)) {
         lines.extend(design.nodes.iter().filter(|it| it.role != Role::Master).map(|node| {
-            format!("until {} info | grep -q cluster_state:ok; do sleep 1; done", cluster(node))
+            format!("until {} info | grep -q cluster_state:ok; do sleep 1; done", cluster_command(node))
         }));
     }
     for node in &design.nodes {
         if let Role::Replica(Some(port)) = node.role
             && let Some(master) = design.node(port)
         {
-            let replicate = format!("{} replicate \"$({} myid)\"", cluster(node), cluster(master));
+            let replicate = format!("{} replicate \"$({} myid)\"", cluster_command(node), cluster_command(master));
             lines.push(format!("until {replicate} | grep -q OK; do sleep 1; done"));
         }
     }

@@ -38,8 +38,8 @@ impl Default for DesignSpec {
 
 impl DesignSpec {
     /// The editor's initial design, given the world in which the lesson's part begins.
-    pub fn first_draft(&self, begin: &World) -> Design {
-        let given = self.start.clone().or_else(|| Design::of(begin));
+    pub fn first_draft(&self, start_world: &World) -> Design {
+        let given = self.start.clone().or_else(|| Design::of(start_world));
         self.draft_of(given.unwrap_or_else(|| Design::new(0)))
     }
 
@@ -69,8 +69,8 @@ impl DesignSpec {
         if self.is_fixed && self.start.as_ref().is_some_and(|start| !design.has_nodes_of(start)) {
             return Err(DesignError::FixedNodes);
         }
-        let other = Setting::ALL.into_iter().find(|it| !self.offers(*it, design.get(*it)));
-        other.map_or(Ok(()), |setting| Err(DesignError::NotOffered(setting)))
+        let not_offered = Setting::ALL.into_iter().find(|it| !self.offers(*it, design.get(*it)));
+        not_offered.map_or(Ok(()), |setting| Err(DesignError::NotOffered(setting)))
     }
 
     fn offers(&self, setting: Setting, value: u32) -> bool {

@@ -116,14 +116,14 @@ fn servers_named(
         return Ok(host.servers.clone());
     }
     let all: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-    let shown = server_names::of(spec, &all);
-    let named = spec.servers().zip(&shown);
+    let display_names = server_names::of(spec, &all);
+    let named = spec.servers().zip(&display_names);
     let found =
-        named.filter(|((ix, server), shown)| *shown == name || has_name(spec, *ix, server, name));
+        named.filter(|((ix, server), display_names)| *display_names == name || has_name(spec, *ix, server, name));
     let (found, names): (Vec<ContainerIx>, Vec<String>) =
-        found.map(|((ix, _), shown)| (ix, shown.clone())).unzip();
+        found.map(|((ix, _), display_names)| (ix, display_names.clone())).unzip();
     match found.len() {
-        0 => Err(flag.error("declare-no-node", name, shown)),
+        0 => Err(flag.error("declare-no-node", name, display_names)),
         2.. if name.parse::<u16>().is_ok() => Err(flag.error("declare-ambiguous", name, names)),
         _ => Ok(found),
     }
@@ -143,7 +143,7 @@ fn has_name(spec: &Spec, ix: ContainerIx, server: &Server, name: &str) -> bool {
             names.extend(config.bind_source_addr.map(|ip| ip.to_string()));
         }
     }
-    let is_host = |text: &str| !text.is_empty() && names.iter().any(|own| own == text);
+    let is_host = |text: &str| !text.is_empty() && names.iter().any(|known| known == text);
     let is_port = |text: &str| {
         text.parse()
             .is_ok_and(|port: u16| port != 0 && [config.port, config.announce_port].contains(&port))

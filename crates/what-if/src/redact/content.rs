@@ -71,24 +71,24 @@ impl Content {
     /// Each state of the project's files: those of the lab, and the host's copy after each update.
     pub(super) fn projects(&self) -> Vec<Files> {
         let (root, mut copy) = (self.root(), Files::new());
-        let mut all: Vec<_> = self.recording.context.iter().map(|it| it.files.clone()).collect();
+        let mut states: Vec<_> = self.recording.context.iter().map(|it| it.files.clone()).collect();
         for (_, action) in &self.recording.actions {
             let Action::CopyFiles { files, .. } = action else { continue };
             for (path, text) in files {
                 text.iter().for_each(|it| copy.insert(path.trim_start_matches(&root), it));
             }
-            all.push(copy.clone());
+            states.push(copy.clone());
         }
-        all.retain(|it| !it.is_empty());
-        all
+        states.retain(|it| !it.is_empty());
+        states
     }
 
     pub(super) fn visit(&mut self, visit: &mut dyn FnMut(Item<'_>)) {
         visit_spec(&mut self.recording.spec, visit);
-        if let Some(setting) = self.recording.context.as_mut().filter(|it| !it.files.is_empty()) {
-            let mut files = setting.files.iter().map(|it| (it.0.into(), it.1.into())).gather();
+        if let Some(lab_context) = self.recording.context.as_mut().filter(|it| !it.files.is_empty()) {
+            let mut files = lab_context.files.iter().map(|it| (it.0.into(), it.1.into())).gather();
             visit(Item::Files(&mut files));
-            setting.files = Files::from(files);
+            lab_context.files = Files::from(files);
         }
         self.recording.actions.iter_mut().for_each(|(_, action)| visit_action(action, visit));
         self.requests.commands().for_each(|words| visit(Item::Command(words)));

@@ -64,12 +64,12 @@ pub fn redact(recording: Recording) -> (Recording, Secrets) {
 /// files would now give another cluster, they are left out.
 #[inline(never)]
 fn agree_with_files(recording: &mut Recording) {
-    let Some(setting) = &mut recording.context else { return };
-    let of_files = compose::read(&setting.files).spec;
+    let Some(lab_context) = &mut recording.context else { return };
+    let of_files = compose::read(&lab_context.files).spec;
     let has_files = |spec: &Spec| file_paths(&recording.spec).is_subset(&file_paths(spec));
     match of_files.filter(|it| has_files(it) && cluster_of(it) == cluster_of(&recording.spec)) {
         Some(spec) => recording.spec = spec,
-        None => setting.files = Files::new(),
+        None => lab_context.files = Files::new(),
     }
 }
 
@@ -110,7 +110,7 @@ impl Content {
     /// Whether a command or script has this lower-case word in any case.
     #[inline(never)]
     fn mentions(&mut self, word: &str) -> bool {
-        let has = |text: &String| {
+        let has_word = |text: &String| {
             text.to_ascii_lowercase()
                 .split(|it: char| it.is_whitespace() || "\"';".contains(it))
                 .any(|it| it == word)
@@ -118,9 +118,9 @@ impl Content {
         let mut found = false;
         self.visit(&mut |item| {
             found |= match item {
-                Item::Files(files) => files.values().any(has),
-                Item::Line(text) | Item::Input(text) => has(text),
-                Item::Argv(words) | Item::Command(words) => words.iter().any(has),
+                Item::Files(files) => files.values().any(has_word),
+                Item::Line(text) | Item::Input(text) => has_word(text),
+                Item::Argv(words) | Item::Command(words) => words.iter().any(has_word),
                 Item::Password(_) | Item::Variables(_) | Item::Server(_) => false,
             }
         });

@@ -152,25 +152,25 @@ impl Secrets {
     /// Adds the passwords of a script or a project's file.
     #[inline(never)]
     pub(super) fn find_in(&mut self, text: &str) {
-        for found in candidates(text, &|it| self.is_source(it)).iter().filter(|it| it.is_certain) {
-            let is_quoted = text[..found.range.start].ends_with('\'');
+        for candidate in candidates(text, &|it| self.is_source(it)).iter().filter(|it| it.is_certain) {
+            let is_quoted = text[..candidate.range.start].ends_with('\'');
             let has_variable =
-                !is_quoted && references(&found.value).any(|it| self.defined.has(it));
-            if self.known_at(text, found).is_some() {
+                !is_quoted && references(&candidate.value).any(|it| self.defined.has(it));
+            if self.known_at(text, candidate).is_some() {
                 continue;
-            } else if found.is_expanded || has_variable {
-                self.add_sources(text, found);
+            } else if candidate.is_expanded || has_variable {
+                self.add_sources(text, candidate);
             } else {
-                self.add_value(&found.keyword, &found.value);
+                self.add_value(&candidate.keyword, &candidate.value);
             }
         }
     }
 
     /// Notes where a password that is computed comes from.
-    fn add_sources(&mut self, text: &str, found: &Candidate) {
+    fn add_sources(&mut self, text: &str, candidate: &Candidate) {
         let (mut sources, mut is_part): (Vec<&str>, _) = (Vec::new(), false);
-        if has_command(&found.value) {
-            let command = text[found.range.start..].split([')', '\n']).next().unwrap_or_default();
+        if has_command(&candidate.value) {
+            let command = text[candidate.range.start..].split([')', '\n']).next().unwrap_or_default();
             let mut words =
                 command.split([' ', '(', '`', '<', '"', '\'']).filter(|it| !it.is_empty());
             if words.clone().any(|it| ["echo", "printf"].contains(&it)) {
@@ -180,15 +180,15 @@ impl Secrets {
                 sources.extend(words.filter(|it| it.contains(['/', '.'])).map(file_name));
             }
         } else {
-            sources.extend(references(&found.value));
-            let literals = literal_parts(&found.value);
+            sources.extend(references(&candidate.value));
+            let literals = literal_parts(&candidate.value);
             is_part = 1 < sources.len() || literals.iter().any(|it| !it.is_empty());
             literals
                 .into_iter()
                 .filter(|it| MIN_PART_BYTES <= it.len())
                 .for_each(|it| self.add_part(it));
         }
-        is_part |= self.part_sources.contains(&found.keyword);
+        is_part |= self.part_sources.contains(&candidate.keyword);
         for source in sources {
             if !self.is_source(source) {
                 self.sources.push(source.into());
@@ -229,7 +229,7 @@ impl Secrets {
     #[inline(never)]
     fn replace_in(&self, item: Item<'_>) {
         let placeholder = &mut |password: &str| self.placeholder(password);
-        let whole = |text: &String| match text.trim() {
+        let replace_whole = |text: &String| match text.trim() {
             password if self.passwords.iter().any(|it| it == password) => {
                 text.replacen(password, &self.placeholder(password), 1)
             }
@@ -238,13 +238,13 @@ impl Secrets {
         match item {
             Item::Password(password) => *password = self.placeholder(password),
             Item::Line(line) => *line = self.replace(line),
-            Item::Input(text) => *text = whole(text),
-            Item::Files(files) => files.values_mut().for_each(|text| *text = whole(text)),
+            Item::Input(text) => *text = replace_whole(text),
+            Item::Files(files) => files.values_mut().for_each(|text| *text = replace_whole(text)),
             Item::Command(words) => self.replace_words(words, |it| map_command(it, placeholder)),
             Item::Argv(words) => self.replace_words(words, |it| map_arguments(it, placeholder)),
             Item::Variables(variables) => {
                 for (name, value) in variables {
-                    *value = if self.is_source(name) { whole(value) } else { self.replace(value) };
+                    *value = if self.is_source(name) { replace_whole(value) } else { self.replace(value) };
                 }
             }
             Item::Server(server) => {
@@ -306,13 +306,13 @@ impl Secrets {
     }
 
     /// The end offset and the value of the known password at a candidate's position, if there is one.
-    fn known_at(&self, text: &str, found: &Candidate) -> Option<(usize, &str)> {
-        let start = found.range.start;
+    fn known_at(&self, text: &str, candidate: &Candidate) -> Option<(usize, &str)> {
+        let start = candidate.range.start;
         let end = |password: &String| {
             let written =
                 spellings(password).into_iter().filter(|it| text[start..].starts_with(it));
-            let ends = written.map(|it| start + it.len()).filter(|end| found.range.end <= *end);
-            ends.max().or((*password == found.value).then_some(found.range.end))
+            let ends = written.map(|it| start + it.len()).filter(|end| candidate.range.end <= *end);
+            ends.max().or((*password == candidate.value).then_some(candidate.range.end))
         };
         self.passwords.iter().filter_map(|password| Some((end(password)?, password.as_str()))).max()
     }

@@ -33,16 +33,16 @@ impl Secrets {
         let is_word = |it: &str| {
             it.len() < MIN_MASKED_WORD && it.bytes().all(|it| it.is_ascii_lowercase() || it == b'-')
         };
-        let (mut all, values) = (self.clone(), self.dropped.iter().chain(&self.printed));
-        values.filter(|it| !self.is_ambiguous(it) && !is_word(it)).for_each(|it| all.add(it));
-        all.mask_passwords(text)
+        let (mut secrets, values) = (self.clone(), self.dropped.iter().chain(&self.printed));
+        values.filter(|it| !self.is_ambiguous(it) && !is_word(it)).for_each(|it| secrets.add(it));
+        secrets.mask_passwords(text)
     }
 
     /// A command for the user to run, without its passwords.
     pub(crate) fn mask_passwords(&self, text: &str) -> String {
-        let mut all = self.clone();
-        all.find_in(text);
-        all.rewrite(text, &|_| MASK.into())
+        let mut secrets = self.clone();
+        secrets.find_in(text);
+        secrets.rewrite(text, &|_| MASK.into())
     }
 
     /// Directives with a placeholder for each password. Comments are dropped, as they may hold former passwords.

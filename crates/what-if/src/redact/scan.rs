@@ -120,14 +120,14 @@ impl Keyword<'_> {
         } else if rest.starts_with(['\r', '\n']) && self.word.starts_with('-') {
             rest = rest.trim_start().strip_prefix("- ")?;
         }
-        let found = self.value(self.text.len() - rest.len(), is_certain)?;
+        let candidate = self.value(self.text.len() - rest.len(), is_certain)?;
         let is_redirection =
-            self.text[found.range.end..].starts_with('>') && found.value.len() == 1;
+            self.text[candidate.range.end..].starts_with('>') && candidate.value.len() == 1;
         (rest.len() < unquoted.len()
             && !is_redirection
             && !rest.starts_with("--")
             && !rest.starts_with("# "))
-        .then_some(found)
+        .then_some(candidate)
     }
 
     /// `AUTH password` or `AUTH user password`.
@@ -154,12 +154,12 @@ impl Keyword<'_> {
                     (after.strip_prefix(": ")?.trim_start(), is_key || self.begins_line())
                 }
             };
-        let mut found = self.value(self.end + self.after.len() - rest.len(), is_certain)?;
+        let mut candidate = self.value(self.end + self.after.len() - rest.len(), is_certain)?;
         // A YAML anchor, alias, block or collection.
         let is_syntax =
             after.starts_with(": ") && rest.starts_with(['&', '*', '|', '>', '[', '{', '#']);
-        found.is_certain &= may_be_secret(&found.value) && !is_syntax && !rest.starts_with('(');
-        Some(found)
+        candidate.is_certain &= may_be_secret(&candidate.value) && !is_syntax && !rest.starts_with('(');
+        Some(candidate)
     }
 
     /// `scheme://user:password@host`, or `scheme://password@host`.
@@ -186,18 +186,18 @@ impl Keyword<'_> {
             let count = |quote| self.before.matches(quote).count() + lead.matches(quote).count();
             let open_quote = QUOTES.into_iter().find(|quote| count(*quote) % 2 == 1);
             let is_certain = is_plain || open_quote.is_some() || lead.ends_with('\\');
-            let mut found = if lead.ends_with(QUOTES) {
-                let mut found = self.value(self.end + at - 1, is_certain)?;
-                found.value = found.value.strip_prefix(sign)?.into();
-                found.range.start += 1;
-                found.is_expanded |= lead.ends_with('"') && found.value.starts_with('$');
-                found
+            let mut candidate = if lead.ends_with(QUOTES) {
+                let mut candidate = self.value(self.end + at - 1, is_certain)?;
+                candidate.value = candidate.value.strip_prefix(sign)?.into();
+                candidate.range.start += 1;
+                candidate.is_expanded |= lead.ends_with('"') && candidate.value.starts_with('$');
+                candidate
             } else {
                 self.value(self.end + at + 1, is_certain).filter(|_| lead.ends_with([' ', '\\']))?
             };
-            found.is_certain &=
-                sign == ">" && !found.value.starts_with('/') || is_hash(&found.value);
-            Some(found)
+            candidate.is_certain &=
+                sign == ">" && !candidate.value.starts_with('/') || is_hash(&candidate.value);
+            Some(candidate)
         };
         self.after.match_indices(PASSWORD_RULES).filter_map(rule).collect()
     }

@@ -108,23 +108,23 @@ impl Usage {
 
     /// `is_script` is false for a text whose first word may be an argument, and in which `#` is an ordinary character.
     fn edited(&mut self, text: &str, is_script: bool) -> String {
-        let (found, mut edits) = (outline(text), Edits::new());
+        let (parsed, mut edits) = (outline(text), Edits::new());
         let defined =
             text.match_indices("()").filter_map(|it| text[..it.0].split_whitespace().next_back());
         let declared =
             text.split("function ").skip(1).filter_map(|it| it.split([' ', '(', '\n']).next());
         defined.chain(declared).for_each(|name| self.programs.add(name));
-        for comment in found.comments.into_iter().filter(|_| is_script) {
+        for comment in parsed.comments.into_iter().filter(|_| is_script) {
             if !text[comment.clone()].starts_with("#!") || 0 < comment.start {
                 let start = text[..comment.start].trim_end_matches([' ', '\t']).len();
                 let end = comment.start + text[comment].trim_end_matches('\r').len();
                 edits.push((start..end, String::new()));
             }
         }
-        for words in &found.commands {
+        for words in &parsed.commands {
             self.edit_command(text, words, is_script, &mut edits);
         }
-        for document in found.heredocs {
+        for document in parsed.heredocs {
             self.edit_document(text, document, &mut edits);
         }
         edits.sort_by_key(|it| it.0.start);
@@ -160,40 +160,40 @@ impl Usage {
             && !self.programs.has(name)
             && !is_simulated(word(&words[0]));
         for (index, range) in words.iter().enumerate().skip(1) {
-            let (own, before) = (word(range), word(&words[index - 1]));
+            let (argument, previous) = (word(range), word(&words[index - 1]));
             let is_redirected = text[range.end..].trim_start().starts_with('>');
             let is_shell = || words[..index].iter().any(|it| program(word(it)).ends_with("sh"));
-            if is_unknown && !has_command(own) {
-                self.dropped.insert(own.trim_matches(QUOTES).into());
+            if is_unknown && !has_command(argument) {
+                self.dropped.insert(argument.trim_matches(QUOTES).into());
                 edits.push((
                     text[..range.start].trim_end_matches(' ').len()..range.end,
                     String::new(),
                 ));
             } else if ["export", "local", "declare", "readonly", "env", "sudo"].contains(&name)
-                || name.starts_with("docker") && ["-e", "--env", "--build-arg"].contains(&before)
+                || name.starts_with("docker") && ["-e", "--env", "--build-arg"].contains(&previous)
                 || name == "echo"
                     && is_redirected
-                    && own
+                    && argument
                         .trim_start_matches(QUOTES)
                         .starts_with(|it: char| it.is_ascii_uppercase())
             {
                 self.edit_assignment(text, range, edits);
-            } else if is_command_flag(before)
+            } else if is_command_flag(previous)
                 && is_shell()
-                && 2 < own.len()
-                && !own.contains("\\\"")
+                && 2 < argument.len()
+                && !argument.contains("\\\"")
             {
                 let inside = range.start + 1..range.end - 1;
-                let script = own.strip_prefix(QUOTES).and_then(|it| it.strip_suffix(&own[..1]));
+                let script = argument.strip_prefix(QUOTES).and_then(|it| it.strip_suffix(&argument[..1]));
                 edits.extend(
                     script
-                        .filter(|it| !it.contains(&own[..1]))
+                        .filter(|it| !it.contains(&argument[..1]))
                         .map(|it| (inside, self.edited(it, true))),
                 );
             } else if index == 1 && [".", "source", "sh", "bash"].contains(&name) {
-                self.scripts.add(file_name(own.trim_matches(QUOTES)));
-            } else if before == "--env-file" {
-                self.env_files.add(file_name(own.trim_matches(QUOTES)));
+                self.scripts.add(file_name(argument.trim_matches(QUOTES)));
+            } else if previous == "--env-file" {
+                self.env_files.add(file_name(argument.trim_matches(QUOTES)));
             }
         }
     }

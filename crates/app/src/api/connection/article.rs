@@ -191,17 +191,17 @@ impl BlockRunner {
                     {
                         interrupt(session);
                     }
-                    let stated = match command.timing {
+                    let stated_wait = match command.timing {
                         Timing::Stated(length) => length,
                         Timing::Searched { .. } => Millis(0),
                     };
                     // A join continues during a `sleep`, so do not wait for it first.
                     let awaits_join =
                         sleep_us(&command.text).is_none() && std::mem::take(&mut self.has_join);
-                    if stated.0 == 0 && !awaits_join {
-                        self.start_command(session, command.clone(), stated)
+                    if stated_wait.0 == 0 && !awaits_join {
+                        self.start_command(session, command.clone(), stated_wait)
                     } else {
-                        Delay::start(session, stated, awaits_join).map(Progress::Delayed)
+                        Delay::start(session, stated_wait, awaits_join).map(Progress::Delayed)
                     }
                 }
                 Progress::Delayed(delay) => {

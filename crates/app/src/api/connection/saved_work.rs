@@ -64,8 +64,8 @@ impl ResumeRequest {
         session: &mut Session,
         is_hosted: bool,
     ) -> Result<ResumedWork, &'static str> {
-        let draw = self.attempt.unwrap_or_default();
-        if MAX_ATTEMPT_CHARS < draw.chars().count() || draw.contains(char::is_control) {
+        let seed = self.attempt.unwrap_or_default();
+        if MAX_ATTEMPT_CHARS < seed.chars().count() || seed.contains(char::is_control) {
             return Err("`attempt` must be one line of at most 100 characters");
         }
         if resume::offered_exercises(session).is_empty() {
@@ -82,7 +82,7 @@ impl ResumeRequest {
         })?;
         if is_hosted {
             session.storage.clear();
-            (session.warnings.is_hosted, session.lessons.attempt_seed) = (true, draw);
+            (session.warnings.is_hosted, session.lessons.attempt_seed) = (true, seed);
         }
         resume::start(session, &self.name, &attempts);
         let handout = handout(session).cloned();
@@ -112,8 +112,8 @@ impl ResumedWork {
         self.drafts.clone_from(&open.drafts);
         self.checked.remove(&(open.id(), open.part));
         let (mut exercises, mut has_drafts) = (exercises(session)?, false);
-        for (lesson, given) in exercises.iter_mut().filter_map(|it| Some((it.0, it.1.as_mut()?))) {
-            let before = given.clone();
+        for (lesson, work) in exercises.iter_mut().filter_map(|it| Some((it.0, it.1.as_mut()?))) {
+            let before = work.clone();
             for part in before.parts_with_drafts(lesson.steps()) {
                 let check = || drafts::check_part(session, (lesson, &before), part);
                 let checked = if drafts::is_open(session, &before, part) {
@@ -121,7 +121,7 @@ impl ResumedWork {
                 } else {
                     self.checked.entry((before.id(), part)).or_insert_with(check).clone()
                 };
-                checked.into_iter().for_each(|it| given.add_checked(it));
+                checked.into_iter().for_each(|it| work.add_checked(it));
                 has_drafts = true;
             }
         }
@@ -147,13 +147,13 @@ impl SaveEvent {
         exercises: &[(&Lesson, Option<StudentAttempt>)],
         max_length: Option<usize>,
     ) -> Option<SaveEvent> {
-        let counts = exercises.iter().map(|(lesson, given)| {
-            exercise_score(lesson, given.as_ref().map_or(&[], |it| &it.solved), None)
+        let counts = exercises.iter().map(|(lesson, work)| {
+            exercise_score(lesson, work.as_ref().map_or(&[], |it| &it.solved), None)
         });
         let (solved, of) = counts.fold((0, 0), |sum, it| (sum.0 + it.0, sum.1 + it.1));
         let finished = 0 < of
-            && exercises.iter().all(|(lesson, given)| {
-                tasks(lesson).all(|part| given.iter().any(|it| it.has_finished(lesson, part)))
+            && exercises.iter().all(|(lesson, work)| {
+                tasks(lesson).all(|part| work.iter().any(|it| it.has_finished(lesson, part)))
             });
         let (lessons, mut attempts): (Vec<&Lesson>, Vec<StudentAttempt>) =
             exercises.iter().filter_map(|it| Some((it.0, it.1.clone()?))).unzip();
@@ -176,8 +176,8 @@ impl SaveEvent {
             let open = attempts.iter().position(|it| Some(it.id()) == open);
             state::shorten(&mut attempts, open, max);
         }
-        let omitted = lessons.iter().zip(&attempts).flat_map(|(lesson, given)| {
-            let parts = tasks(lesson).filter(|part| given.log.omitted.affects(*part));
+        let omitted = lessons.iter().zip(&attempts).flat_map(|(lesson, work)| {
+            let parts = tasks(lesson).filter(|part| work.log.omitted.affects(*part));
             parts.map(|part| task_title(lesson, part))
         });
         let (state, omitted) = (state::to_text(&attempts), omitted.collect());
@@ -204,15 +204,15 @@ fn exercises(session: &Session) -> Option<Vec<(&Lesson, Option<StudentAttempt>)>
     if open.is_none() && session.open_attempt().is_some() {
         return None;
     }
-    let mut all: Vec<(&Lesson, Option<StudentAttempt>)> = Vec::new();
+    let mut distinct: Vec<(&Lesson, Option<StudentAttempt>)> = Vec::new();
     for (nth, assigned) in assignment.exercises.iter().enumerate() {
-        let given =
+        let work =
             if open == Some(nth) { session.open_attempt() } else { assigned.attempt.as_ref() };
         let lesson = assigned.lesson(&session.lessons).ok();
-        let lesson = lesson.filter(|new| all.iter().all(|it| it.0.digest != new.digest));
-        all.extend(lesson.map(|it| (it, given.cloned())));
+        let lesson = lesson.filter(|new| distinct.iter().all(|it| it.0.digest != new.digest));
+        distinct.extend(lesson.map(|it| (it, work.cloned())));
     }
-    Some(all)
+    Some(distinct)
 }
 
 fn is_started(StudentAttempt { hand_in: hand, log, solved, .. }: &StudentAttempt) -> bool {

@@ -83,27 +83,27 @@ fn best_moves(shown: &[Line], printed: &[Line], is_match: Matcher<'_>) -> Vec<Ve
         return Vec::new();
     }
     let mut moves = vec![vec![Move::Row; printed.len() + 1]; shown.len() + 1];
-    let (mut costs, mut below) = (vec![0; printed.len() + 1], vec![0; printed.len() + 1]);
+    let (mut costs, mut next_row_costs) = (vec![0; printed.len() + 1], vec![0; printed.len() + 1]);
     for row in (0..=shown.len()).rev() {
         for column in (0..=printed.len()).rev() {
             let (old, new) = (shown.get(row), printed.get(column));
-            let both =
+            let match_cost =
                 old.zip(new).and_then(|(old, new)| pair_cost(old, new, is_match(row, column)));
-            let without_new = old.map(|old| match old.presence {
+            let skip_row_cost = old.map(|old| match old.presence {
                 Presence::Required => LINE_COST,
                 Presence::Optional | Presence::Unchecked => 1,
                 Presence::Omission => 0,
             });
-            let without_old = new.map(|new| u64::from(is_missing(old, new)) * LINE_COST / 2);
+            let skip_column_cost = new.map(|new| u64::from(is_missing(old, new)) * LINE_COST / 2);
             let options = [
-                both.map(|cost| (cost + below[column + 1], Move::Both)),
-                without_new.map(|cost| (cost + below[column], Move::Row)),
-                without_old.map(|cost| (cost + costs[column + 1], Move::Column)),
+                match_cost.map(|cost| (cost + next_row_costs[column + 1], Move::Both)),
+                skip_row_cost.map(|cost| (cost + next_row_costs[column], Move::Row)),
+                skip_column_cost.map(|cost| (cost + costs[column + 1], Move::Column)),
             ];
             let best = options.into_iter().flatten().min_by_key(|(cost, _)| *cost);
             (costs[column], moves[row][column]) = best.unwrap_or((0, Move::Row));
         }
-        std::mem::swap(&mut costs, &mut below);
+        std::mem::swap(&mut costs, &mut next_row_costs);
     }
     moves
 }

@@ -14,19 +14,19 @@ static FILTER: Pattern = Pattern::new(r"^(?:e?grep|head|tail|wc|sort|uniq|cut|tr
 
 /// The commands of a line that is one pipeline without redirections, each without its quoted text.
 fn stages(text: &str) -> Vec<String> {
-    let (mut bare, mut quote) = (String::new(), None);
+    let (mut unquoted, mut quote) = (String::new(), None);
     for letter in text.chars() {
         match quote {
             Some(open) if open == letter => quote = None,
             Some(_) => {}
             None if "'\"".contains(letter) => quote = Some(letter),
-            None => bare.push(letter),
+            None => unquoted.push(letter),
         }
     }
-    if bare.contains([';', '&', '>', '(', '\n']) || text.contains('`') || text.contains("$(") {
+    if unquoted.contains([';', '&', '>', '(', '\n']) || text.contains('`') || text.contains("$(") {
         return Vec::new();
     }
-    bare.split('|').map(|it| it.trim().to_owned()).collect()
+    unquoted.split('|').map(|it| it.trim().to_owned()).collect()
 }
 
 pub(crate) fn is_inspection(text: &str) -> bool {
@@ -54,9 +54,9 @@ pub(super) fn is_unchecked(
     if is_inspection(&source.text) {
         let mut nodes =
             shown.iter().filter_map(|it| it.split_once(" [cluster]")?.0.rsplit_once(':'));
-        let runs = |port: &str| printed.iter().any(|it| it.contains(&format!(":{port} [cluster]")));
+        let is_printed_port = |port: &str| printed.iter().any(|it| it.contains(&format!(":{port} [cluster]")));
         return source.commands.is_empty()
-            && (!source.errors.is_empty() || nodes.all(|it| runs(it.1)));
+            && (!source.errors.is_empty() || nodes.all(|it| is_printed_port(it.1)));
     }
     let stages = stages(&source.text);
     let mut filters = stages.iter().rev().take_while(|it| FILTER.is_match(it));

@@ -43,7 +43,7 @@ pub(super) struct Line {
     detail: String,
     /// The text without prefixes and padding.
     plain: String,
-    /// Its alternative keys, for the cases in which its end is a remark.
+    /// Its alternative keys, for the cases in which its end is a comment.
     other_keys: Vec<String>,
     /// Its interpretations that contain wildcards.
     patterns: Vec<String>,
@@ -70,8 +70,8 @@ impl Line {
     }
 
     pub(super) fn has_same_numbering(&self, printed: &Line) -> bool {
-        let [own, other] = [self, printed].map(|it| split_numbering(&it.text).0.split_whitespace());
-        own.clone().next().is_none() && self.has_wildcards() || own.eq(other)
+        let [numbering, printed_numbering] = [self, printed].map(|it| split_numbering(&it.text).0.split_whitespace());
+        numbering.clone().next().is_none() && self.has_wildcards() || numbering.eq(printed_numbering)
     }
 
     pub(super) fn has_detail_of(&self, printed: &Line) -> bool {
@@ -156,7 +156,7 @@ impl<'a> LineNormalizer<'a> {
 
     /// Normalises the article's lines.
     pub(super) fn article(&self, shown: &[String]) -> Vec<Line> {
-        let (mut lines, ours) = (self.lines(shown), self.lines(self.printed));
+        let (mut lines, simulated) = (self.lines(shown), self.lines(self.printed));
         let is_unknown = self.source.is_skipped || self.describes_machine();
         let mut is_node_known = true;
         for line in &mut lines {
@@ -173,7 +173,7 @@ impl<'a> LineNormalizer<'a> {
             // so check it.
             let may_differ = self.source.is_skipped
                 || is_unknown && (self.printed.len() != 1 || line.index == Some(0));
-            let is_printed = || ours.iter().any(|it| line.matches(it));
+            let is_printed = || simulated.iter().any(|it| line.matches(it));
             if notation::is_comment(&line.text) {
                 line.presence = Presence::Optional;
             } else if line.presence == Presence::Unchecked && is_printed() {
@@ -221,32 +221,32 @@ impl<'a> LineNormalizer<'a> {
         lines
     }
 
-    /// The correction for a wrong line: the printed line, with the prefix, the varying values and the remark of the
+    /// The correction for a wrong line: the printed line, with the prefix, the varying values and the comment of the
     /// article's.
     pub(super) fn corrected(&self, shown: &Line, printed: &Line) -> String {
-        let remarks = notation::before_comments(&shown.text);
-        let old = remarks.get(notation::before_comments(&printed.text).len());
-        let (old, remark) = shown.text.split_at(old.map_or(shown.text.len(), |it| it.len()));
+        let comment_cuts = notation::before_comments(&shown.text);
+        let old = comment_cuts.get(notation::before_comments(&printed.text).len());
+        let (old, comment) = shown.text.split_at(old.map_or(shown.text.len(), |it| it.len()));
         let (prefix, old) = old.split_at(old.len() - self.without_prefix(old).len());
         let new =
             if prefix.is_empty() { &printed.text } else { self.without_prefix(&printed.text) };
         let separator = if self.has_info { ',' } else { ' ' };
         let mut words: Vec<&str> = new.split_inclusive(separator).collect();
-        let is_true = |text: &str| {
+        let matches_printed = |text: &str| {
             let line = self.line(text, "");
             line.matches(printed) && line.has_same_numbering(printed)
         };
         let is_short = old.len().max(new.len()) <= MAX_CORRECTED_BYTES;
         let count = if is_short { words.len().min(100) } else { 0 };
         for (at, word) in old.split_inclusive(separator).enumerate().take(count) {
-            let own = std::mem::replace(&mut words[at], word);
-            if word.trim().is_empty() || own.trim().is_empty() || !is_true(&words.concat()) {
-                words[at] = own;
+            let printed_word = std::mem::replace(&mut words[at], word);
+            if word.trim().is_empty() || printed_word.trim().is_empty() || !matches_printed(&words.concat()) {
+                words[at] = printed_word;
             }
         }
         let text = format!("{prefix}{}", words.concat());
-        let mark = if remark.is_empty() || is_true(&format!("{text}{remark}")) { "" } else { " #" };
-        format!("{text}{mark}{remark}")
+        let mark = if comment.is_empty() || matches_printed(&format!("{text}{comment}")) { "" } else { " #" };
+        format!("{text}{mark}{comment}")
     }
 
     fn describes_machine(&self) -> bool {
@@ -343,6 +343,7 @@ impl<'a> LineNormalizer<'a> {
             .then_some((first, rest))
     }
 
+    /// Normalises one reading of a line: sets its key, its detail and whether it may be absent.
     fn interpret(&self, text: &str, previous: &str) -> Line {
         let (node, rest) = self.split_node(text).unzip();
         let item = split_numbering(rest.unwrap_or(self.without_prefix(text))).1.trim();
@@ -375,6 +376,7 @@ impl<'a> LineNormalizer<'a> {
         line
     }
 
+    /// Removes from the line's key what varies between runs for this kind of output, such as offsets or ids.
     fn mask(&self, line: &mut Line, previous: &str) {
         let (plain, number) = (line.plain.clone(), line.value().parse::<u64>().ok());
         let is_offset = match self.output_kind {

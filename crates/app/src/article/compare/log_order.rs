@@ -60,10 +60,10 @@ pub(super) fn correct(edits: Vec<Edit>, shown: &[String], logs: &[Vec<String>]) 
     });
     let mut replacements = vec![None; edits.len()];
     for lines in grouped(lines) {
-        let mut sources =
+        let mut candidate_logs =
             logs.iter().filter(|log| lines.iter().all(|it| log.contains(&it.message)));
-        if !sources.clone().any(|log| SEQUENCES.iter().all(|it| is_ordered(&lines, log, it)))
-            && let Some(log) = sources.next()
+        if !candidate_logs.clone().any(|log| SEQUENCES.iter().all(|it| is_ordered(&lines, log, it)))
+            && let Some(log) = candidate_logs.next()
         {
             for (old, new) in lines.iter().zip(sorted(&lines, log)) {
                 replacements[old.edit] = (old.text != new.text).then(|| new.text.clone());

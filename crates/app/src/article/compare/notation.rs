@@ -1,4 +1,4 @@
-//! Recognises the notation that authors add to command output: omission marks, wildcards, remarks and shortened node
+//! Recognises the notation that authors add to command output: omission marks, wildcards, comments and shortened node
 //! ids.
 
 /// The wildcard that matches any text within a line.
@@ -21,18 +21,18 @@ pub(crate) fn is_omission(line: &str) -> bool {
         return !["", "."].contains(&inner) && !line.contains(ANY_TEXT);
     }
     let after_dots = line.trim_start_matches(DOTS).trim_start();
-    let is_remark =
+    let is_parenthesized =
         after_dots.starts_with('(') && line.trim_end_matches(DOTS).trim().ends_with(')');
     let is_marked = !line.starts_with(words) && !line.ends_with(words)
         || line.starts_with(DOTS)
         || line.starts_with('#')
         || !words.is_ascii();
     let has_word = OMISSION_WORDS.iter().any(|it| words.to_ascii_lowercase().contains(it));
-    line.starts_with(DOTS) && (is_remark || !words.is_ascii())
+    line.starts_with(DOTS) && (is_parenthesized || !words.is_ascii())
         || is_marked && has_word && !line.contains('"') && !line.starts_with("(error)")
 }
 
-/// Whether a whole line is a remark.
+/// Whether a whole line is a comment.
 pub(super) fn is_comment(line: &str) -> bool {
     COMMENT_MARKS.iter().any(|mark| line.trim_start().starts_with(mark))
 }
@@ -58,7 +58,7 @@ pub(super) fn labelled_reply(line: &str) -> Option<String> {
         .map(str::to_owned)
 }
 
-/// The line up to each place at which a remark may begin, shortest first.
+/// The line up to each place at which a comment may begin, shortest first.
 pub(super) fn before_comments(line: &str) -> Vec<&str> {
     let (mut found, mut is_quoted, mut is_escaped) = (Vec::new(), false, false);
     for (at, letter) in line.char_indices() {
@@ -167,17 +167,17 @@ pub(super) fn without_hex(text: &str, lengths: &[usize]) -> String {
     })
 }
 
-/// Replaces each maximal run of `is_partial` characters for which `new` returns a text.
+/// Replaces each maximal run of `is_part` characters for which `replacement` returns a text.
 fn replace_runs<'a>(
     mut text: &str,
     is_part: fn(char) -> bool,
-    new: &dyn Fn(&str) -> Option<&'a str>,
+    replacement: &dyn Fn(&str) -> Option<&'a str>,
 ) -> String {
     let mut result = String::new();
     while let Some(start) = text.find(is_part) {
         let (before, rest) = text.split_at(start);
         let (run, after) = rest.split_at(rest.find(|it| !is_part(it)).unwrap_or(rest.len()));
-        result.extend([before, new(run).unwrap_or(run)]);
+        result.extend([before, replacement(run).unwrap_or(run)]);
         text = after;
     }
     result + text

@@ -32,26 +32,26 @@ enum Part {
     Outside,
 }
 
-/// The printed lines in the article's order. `uncut` is the output before a final `head` or `tail`.
+/// The printed lines in the article's order. `untruncated` is the output before a final `head` or `tail`.
 pub(super) fn match_article_order(
     source: &CommandInfo,
     shown: &[Line],
     printed: Vec<Line>,
-    uncut: Vec<Line>,
+    untruncated: Vec<Line>,
 ) -> Vec<Line> {
     if source.has_word("sort") && !source.has_keys {
         return printed;
     }
     let count = printed.len();
-    let Some((_, is_tail)) = source.without_truncation().filter(|_| count < uncut.len()) else {
+    let Some((_, is_tail)) = source.without_truncation().filter(|_| count < untruncated.len()) else {
         return sorted(source, shown, printed);
     };
     let mut wanted: Vec<Line> =
         shown.iter().filter(|it| it.presence != Presence::Omission).cloned().collect();
     let has_gaps = wanted.len() < shown.len();
     wanted.insert(if is_tail { 0 } else { wanted.len() }, Line::omission());
-    let start = if is_tail { uncut.len() - count } else { 0 };
-    let cut = sorted(source, &wanted, uncut).drain(start..start + count).collect();
+    let start = if is_tail { untruncated.len() - count } else { 0 };
+    let cut = sorted(source, &wanted, untruncated).drain(start..start + count).collect();
     if has_gaps { sorted(source, shown, cut) } else { cut }
 }
 
@@ -80,6 +80,7 @@ fn part(is_start: bool, is_inside: bool) -> Part {
     }
 }
 
+/// The role of each line in the output's top-level lists, such as the keys of `KEYS` or a table's rows.
 fn outer_parts(source: &CommandInfo, lines: &[Line]) -> Vec<Part> {
     let [is_set, is_map, is_slots, is_shards, is_role] =
         [SETS, MAPS, "cluster slots", "cluster shards", "role"].map(|it| source.sent_only(it));
@@ -139,7 +140,7 @@ fn outer_parts(source: &CommandInfo, lines: &[Line]) -> Vec<Part> {
 }
 
 fn program_part(line: &str, is_row: bool) -> Part {
-    let starts = |all: &[&str]| all.iter().any(|it| line.starts_with(it));
+    let starts = |prefixes: &[&str]| prefixes.iter().any(|it| line.starts_with(it));
     let is_node = starts(&["M: ", "S: ", "slave0:", "*** New timeout", "[WARNING] Node "])
         || line.contains(" keys | ");
     let is_detail = starts(&["slots:", "replicates "]) || line.ends_with(" additional replica(s)");
@@ -224,7 +225,7 @@ fn regions(shown: &[Line], printed: &[Line], lists: &[List]) -> Vec<Range<usize>
 /// The article's row for each entry. Entries that it lacks get its last omission mark, or its end.
 fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
     let shown: Vec<&Line> = shown.iter().filter(|it| it.presence != Presence::Optional).collect();
-    let mut found = vec![None; entries.len()];
+    let mut entry_rows = vec![None; entries.len()];
     let mut is_free: Vec<bool> = shown.iter().map(|it| it.presence != Presence::Omission).collect();
     // From the best evidence to the weakest: a whole entry, a line that only one has, a first line, a similar one.
     for pass in 0..4 {
@@ -232,23 +233,23 @@ fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
             if !is_free[row] {
                 continue;
             }
-            let mut open = (0..entries.len()).filter(|at| found[*at].is_none());
+            let mut unplaced = (0..entries.len()).filter(|at| entry_rows[*at].is_none());
             let is_whole = |at: &usize| {
                 let mut lines = entries[*at].iter().zip(row..);
-                lines.all(|(it, row)| shown.get(row).is_some_and(|own| own.matches(it)))
+                lines.all(|(it, row)| shown.get(row).is_some_and(|shown_line| shown_line.matches(it)))
             };
             let mut owners =
                 (0..entries.len()).filter(|at| entries[*at].iter().any(|it| line.matches(it)));
             let entry = match pass {
                 0 if line.has_wildcards() => None,
-                0 => open.find(is_whole),
-                1 => owners.next().filter(|at| owners.next().is_none() && found[*at].is_none()),
-                2 => open.find(|at| line.matches(&entries[*at][0])),
+                0 => unplaced.find(is_whole),
+                1 => owners.next().filter(|at| owners.next().is_none() && entry_rows[*at].is_none()),
+                2 => unplaced.find(|at| line.matches(&entries[*at][0])),
                 _ if owners.next().is_some() => None,
-                _ => open.max_by_key(|at| similarity(line, &entries[*at][0])),
+                _ => unplaced.max_by_key(|at| similarity(line, &entries[*at][0])),
             };
             if let Some(at) = entry {
-                found[at] = Some(row);
+                entry_rows[at] = Some(row);
                 let before = entries[at].iter().position(|it| line.matches(it)).unwrap_or(0);
                 let rows =
                     row.saturating_sub(before)..row + if pass == 0 { entries[at].len() } else { 1 };
@@ -257,7 +258,7 @@ fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
         }
     }
     let gap = shown.iter().rposition(|it| it.presence == Presence::Omission).unwrap_or(shown.len());
-    found.into_iter().map(|row| row.unwrap_or(gap)).collect()
+    entry_rows.into_iter().map(|row| row.unwrap_or(gap)).collect()
 }
 
 /// An entry with the item numbers of the one that it replaces. A name and its value each have one.

@@ -138,8 +138,8 @@ pub(super) fn node_line(line: &str) -> (String, String) {
             *word = address;
         }
     }
-    let random: &[usize] = if line.contains("handshake") { &[13, 40] } else { &[13] };
-    (without_hex(&words.join(" "), random), epoch.to_owned())
+    let random_lengths: &[usize] = if line.contains("handshake") { &[13, 40] } else { &[13] };
+    (without_hex(&words.join(" "), random_lengths), epoch.to_owned())
 }
 
 /// Returns a row of `docker ps` without ids, ages, IPv6 and unpublished ports, and separately the start of its command.
@@ -152,11 +152,11 @@ pub(super) fn container_row(line: &str) -> (String, String) {
         DURATION_WORDS.split(',').any(|it| it == word || Some(it) == word.strip_suffix('s'))
     };
     let has_age = words.contains(&"ago") || words.contains(&"Up");
-    let kept = words.iter().copied().filter(|word| {
+    let stable_words = words.iter().copied().filter(|word| {
         let is_port = word.contains("::") || word.ends_with("/tcp") && !word.contains("->");
         !(is_port || has_age && (is_duration(word) || is_number(word) && word.len() < 3))
     });
-    let row = kept.collect::<Vec<_>>().join(" ");
+    let row = stable_words.collect::<Vec<_>>().join(" ");
     (without_hex(&row, &[12, 64]), command.chars().take(16).collect())
 }
 
@@ -183,8 +183,8 @@ pub(super) fn compose_row(line: &str) -> Option<String> {
         Some(first.parse::<u16>().ok()?..=last.parse().ok()?)
     };
     let published = words.iter().filter(|it| !it.contains("::")).filter_map(|it| {
-        let (outer, inner) = it.rsplit_once(':')?.1.trim_end_matches("/tcp").split_once("->")?;
-        Some(range(outer)?.zip(range(inner)?))
+        let (host_ports, container_ports) = it.rsplit_once(':')?.1.trim_end_matches("/tcp").split_once("->")?;
+        Some(range(host_ports)?.zip(range(container_ports)?))
     });
     let mut ports: Vec<_> = published.flatten().take(MAX_PORTS).collect();
     ports.sort_unstable();

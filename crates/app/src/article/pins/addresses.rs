@@ -35,13 +35,13 @@ pub(super) fn read(steps: &[Step], listings: &[Vec<ListedNode>], lab: &Spec) -> 
     }
     let mut seen = BTreeSet::new();
     named.retain(|(name, _)| seen.insert((name.host.clone(), name.port)));
-    let all: BTreeSet<_> =
+    let all_ips: BTreeSet<_> =
         sockets.iter().map(|it| it.1).chain(named.iter().map(|it| it.1)).gather();
     // A single address may be the host's, unless it is a network's first.
-    if all.len() < 2 && all.iter().all(|ip| ip.octets()[3] != 2) {
+    if all_ips.len() < 2 && all_ips.iter().all(|ip| ip.octets()[3] != 2) {
         return AddressPins::default();
     }
-    let network = all.iter().copied().find(|ip| ip.octets()[1] != 17);
+    let network = all_ips.iter().copied().find(|ip| ip.octets()[1] != 17);
     AddressPins {
         network: network.filter(|_| created + lab.networks.len() <= 1),
         named,
@@ -55,8 +55,8 @@ fn members(steps: &[Step], listings: &[Vec<ListedNode>]) -> Vec<Ipv4Addr> {
     let created = steps.iter().map(|step| {
         step.after("create").iter().filter_map(|it| Some(socket(it)?.1)).gather::<BTreeSet<_>>()
     });
-    let whole = steps.iter().zip(listings).filter(|(step, _)| step.is_whole());
-    let listed = whole.map(|(_, nodes)| {
+    let complete_listings = steps.iter().zip(listings).filter(|(step, _)| step.is_whole());
+    let listed = complete_listings.map(|(_, nodes)| {
         nodes.iter().filter_map(|it| ip(&it.address.as_ref()?.host)).gather::<BTreeSet<_>>()
     });
     created.chain(listed).find(|it| MIN_NODES <= it.len()).into_iter().flatten().collect()

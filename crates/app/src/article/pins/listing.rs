@@ -68,14 +68,14 @@ fn line(step: &Step, lines: &[Vec<&str>], ids: &KnownIds) -> Option<ListedNode> 
     };
     let mut node = ListedNode { id, address: None, queried_server: None, role: Role::Unknown };
     match (&words[..at], &words[at + 1..]) {
-        ([.., "M:"], [own, ..]) | ([.., own], ["->", ..]) => {
-            (node.address, node.role) = (address(own), Role::Master);
+        ([.., "M:"], [address_word, ..]) | ([.., address_word], ["->", ..]) => {
+            (node.address, node.role) = (address(address_word), Role::Master);
         }
-        ([.., "S:" | "R:"], [own, ..]) => {
+        ([.., "S:" | "R:"], [address_word, ..]) => {
             let details = lines.iter().skip(1).take(2).flatten();
             let entry = details.take_while(|it| !matches!(**it, "S:" | "R:"));
             node.role = replica_of(entry.skip_while(|it| **it != "replicates").nth(1));
-            node.address = address(own);
+            node.address = address(address_word);
         }
         ([container, "|", .., "I'm"], _) => {
             node.queried_server = Some(ServerName { host: (*container).into(), port: None });
@@ -85,12 +85,12 @@ fn line(step: &Step, lines: &[Vec<&str>], ids: &KnownIds) -> Option<ListedNode> 
             node.address = before.first().and_then(|it| address(it));
             node.queried_server.clone_from(&step.server);
         }
-        (_, [own, rest @ ..]) => {
-            let has =
+        (_, [address_word, rest @ ..]) => {
+            let has_flag =
                 |flag: &str| rest.first().is_some_and(|it| it.split(',').any(|it| it == flag));
-            node.address = Some(address(own).filter(|_| !has("handshake"))?);
-            node.queried_server = step.server.clone().filter(|_| has("myself"));
-            node.role = if has("master") { Role::Master } else { replica_of(rest.get(1)) };
+            node.address = Some(address(address_word).filter(|_| !has_flag("handshake"))?);
+            node.queried_server = step.server.clone().filter(|_| has_flag("myself"));
+            node.role = if has_flag("master") { Role::Master } else { replica_of(rest.get(1)) };
         }
         _ => return None,
     }

@@ -37,8 +37,8 @@ pub(super) fn read<'a>(commands: &[&'a Command]) -> Vec<Step<'a>> {
             address(&command.target).or_else(|| Some(name("", command.target.parse().ok()?)));
         step.server = match prompt {
             // The prompt of a redis-cli in a container does not name the container.
-            Some(own) => {
-                previous.filter(|it| own.host.is_empty() && it.port == own.port).or(Some(own))
+            Some(prompt_server) => {
+                previous.filter(|it| prompt_server.host.is_empty() && it.port == prompt_server.port).or(Some(prompt_server))
             }
             None if step.words.first().is_some_and(|it| it.eq_ignore_ascii_case("cluster")) => {
                 previous
@@ -111,6 +111,7 @@ fn words(line: &str) -> Vec<&str> {
     line.split_whitespace().map(|it| it.trim_matches(['"', '\'', ',', ';', '(', ')'])).collect()
 }
 
+/// The first word that is neither an option nor an option's value.
 fn operand<'a>(words: &[&'a str]) -> Option<&'a str> {
     let is_value = |at: usize| 0 < at && VALUE_OPTIONS.contains(&words[at - 1]);
     (0..words.len()).find(|&at| !words[at].starts_with('-') && !is_value(at)).map(|at| words[at])

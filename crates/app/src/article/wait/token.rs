@@ -151,11 +151,11 @@ pub(super) fn read(comment: &str) -> Vec<Token> {
 /// The length and the kind of the word with which a text begins.
 fn first(text: &str) -> Option<(usize, Token)> {
     let letter = text.chars().next()?;
-    let run =
+    let leading_run =
         |is_part: fn(char) -> bool| &text[..text.find(|it| !is_part(it)).unwrap_or(text.len())];
     if letter.is_ascii_digit() {
         let digits =
-            run(|it| it.is_ascii_digit() || ".,".contains(it)).trim_end_matches(['.', ',']);
+            leading_run(|it| it.is_ascii_digit() || ".,".contains(it)).trim_end_matches(['.', ',']);
         let has_groups = digits.split(',').skip(1).all(|it| it.len() == 3);
         let number = digits.replace(',', if has_groups { "" } else { "." }).parse();
         return Some((digits.len(), number.map_or(Token::Other, Token::Number)));
@@ -165,20 +165,20 @@ fn first(text: &str) -> Option<(usize, Token)> {
             if ".,;:()!?，。（）".contains(letter) { Token::Break } else { Token::Filler };
         return Some((letter.len_utf8(), token));
     }
-    let known = WORDS.iter().filter(|(word, _)| {
+    let known_words = WORDS.iter().filter(|(word, _)| {
         text.split_at_checked(word.len()).is_some_and(|(start, rest)| {
             start.eq_ignore_ascii_case(word)
                 && !(word.is_ascii() && rest.starts_with(|it: char| it.is_ascii_alphabetic()))
         })
     });
-    let unknown = (run(|it| it.is_ascii_alphabetic()).len().max(letter.len_utf8()), Token::Other);
-    Some(known.map(|(word, token)| (word.len(), *token)).max_by_key(|it| it.0).unwrap_or(unknown))
+    let unknown = (leading_run(|it| it.is_ascii_alphabetic()).len().max(letter.len_utf8()), Token::Other);
+    Some(known_words.map(|(word, token)| (word.len(), *token)).max_by_key(|it| it.0).unwrap_or(unknown))
 }
 
 /// Joins the last tokens if they are parts of one number or duration. A range becomes its upper end.
 fn combine(tokens: &mut Vec<Token>) -> bool {
     use Token::{Article, AtLeast, Duration, Half, More, Number, Numeral, Other, Unit};
-    let (count, new) = match tokens[..] {
+    let (replaced_count, replacement) = match tokens[..] {
         [.., Numeral(tens), Numeral(ones)] if 10.0 <= tens && ones < 10.0 => {
             (2, vec![Numeral(tens + ones)])
         }
@@ -200,6 +200,6 @@ fn combine(tokens: &mut Vec<Token>) -> bool {
         }
         _ => return false,
     };
-    tokens.splice(tokens.len() - count.., new);
+    tokens.splice(tokens.len() - replaced_count.., replacement);
     true
 }

@@ -21,11 +21,11 @@ pub(crate) fn wrong_answer_row(
         part,
         handed_in,
         example,
-        variant_source: (name, variant, draw),
+        variant_source: (name, variant, attempt_seed),
         ..
     } = *common;
     let wording = LessonWording::new(
-        exercise.for_student(name, &value_seed(variant, draw)).unwrap_or_else(|_| exercise.clone()),
+        exercise.for_student(name, &value_seed(variant, attempt_seed)).unwrap_or_else(|_| exercise.clone()),
     );
     let (mut question, answer) =
         (wording.question(part, example), wording.mistake(lang, part, example));
@@ -56,8 +56,8 @@ pub fn wrong_answers_csv(lang: Lang, grader: &Grader, assignment: Option<usize>)
     for common in grader.common_mistakes(assignment) {
         let WrongAnswerRow { students, handed_in, exercise, part, question, answer, .. } =
             wrong_answer_row(lang, &table, &common);
-        let [count, of] = [students.len(), handed_in].map(|it| it.to_string());
-        lines.push(vec![count, of, exercise, part, question, answer, students.join("; ")]);
+        let [count, total] = [students.len(), handed_in].map(|it| it.to_string());
+        lines.push(vec![count, total, exercise, part, question, answer, students.join("; ")]);
     }
     csv_of(&lines)
 }
@@ -87,8 +87,8 @@ pub(crate) fn missing_assignment(
     columns: &[usize],
 ) -> Option<String> {
     let entries = table.students.iter().flat_map(|student| {
-        let open = columns.iter().filter(|it| student.overrides[**it].is_none());
-        open.flat_map(|it| &student.entries[*it])
+        let not_overridden = columns.iter().filter(|it| student.overrides[**it].is_none());
+        not_overridden.flat_map(|it| &student.entries[*it])
     });
     let mut scorings = entries.map(|it| grader.counted(it, table.assignment).scoring);
     scorings
@@ -107,9 +107,9 @@ pub(crate) fn result_sentence(
     }
     let solved = columns.iter().filter(|it| student.scores[**it] == Some(100)).count();
     let args = [("solved", solved.into()), ("of", columns.len().into())];
-    let open = columns.iter().filter(|it| student.overrides[**it].is_none());
+    let not_overridden = columns.iter().filter(|it| student.overrides[**it].is_none());
     let result = text(lang, "points-result", &args);
-    if open.filter_map(|it| student.best[*it]).any(|it| it.scoring == Scoring::Outside) {
+    if not_overridden.filter_map(|it| student.best[*it]).any(|it| it.scoring == Scoring::Outside) {
         format!("{result} {}", word(lang, "points-not-counted"))
     } else {
         result

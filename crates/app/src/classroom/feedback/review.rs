@@ -31,20 +31,20 @@ pub(crate) struct ReviewedWork {
 }
 
 impl WorkReview {
-    pub(super) fn new(work: Option<&ReturnedWork>, class: &Lessons) -> WorkReview {
+    pub(super) fn new(work: Option<&ReturnedWork>, lessons: &Lessons) -> WorkReview {
         match work {
             None => WorkReview::Absent,
-            Some(_) if class.loaded_library.is_none() && !class.has_load_failed => {
+            Some(_) if lessons.loaded_library.is_none() && !lessons.has_load_failed => {
                 WorkReview::AwaitsLessons
             }
-            Some(work) => WorkReview::start(work, class).unwrap_or(WorkReview::Failed),
+            Some(work) => WorkReview::start(work, lessons).unwrap_or(WorkReview::Failed),
         }
     }
 
-    fn start(work: &ReturnedWork, class: &Lessons) -> Option<WorkReview> {
+    fn start(work: &ReturnedWork, lessons: &Lessons) -> Option<WorkReview> {
         let attempt = ExerciseAttempt::read(&work.hand_in).ok()?;
         let catalog = Catalog::new(vec![match &work.exercise {
-            ExerciseSource::Lesson(id) => class.assigned(id)?.clone(),
+            ExerciseSource::Lesson(id) => lessons.assigned(id)?.clone(),
             ExerciseSource::File(text) => parse_exercise(text).ok()?,
         }]);
         let template = catalog.find(&attempt.hand_in.exercise)?;

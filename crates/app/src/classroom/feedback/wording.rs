@@ -26,8 +26,8 @@ impl LessonWording {
 
     /// Looks up the values in the open part's sentences, the first time that it is seen.
     pub(super) fn read_values(&mut self, state: LessonState<'_>) {
-        let open = state.lessons.active.as_ref().map(|at| at.part);
-        let Some(part) = open.filter(|it| !self.values.contains_key(it)) else { return };
+        let open_part = state.lessons.active.as_ref().map(|at| at.part);
+        let Some(part) = open_part.filter(|it| !self.values.contains_key(it)) else { return };
         let mut values = BTreeMap::new();
         for sentence in
             [self.paragraphs(part), self.lesson.goal_texts(part), self.rules(part)].concat()
@@ -35,7 +35,7 @@ impl LessonWording {
             let Ok(_) = fill(&sentence, |source| {
                 let expression = Expression::read_value(source, 0).ok();
                 let value =
-                    expression.and_then(|it| state.with_check_context(|seen| it.value(seen)));
+                    expression.and_then(|it| state.with_check_context(|context| it.value(context)));
                 values.extend(value.map(|it| (source.to_owned(), it.to_plain())));
                 Ok::<_, Infallible>(String::new())
             });
@@ -95,14 +95,14 @@ impl LessonWording {
 
     /// The question that an answer is for, and the answer's text.
     pub(crate) fn answer(&self, part: usize, answer: &AnswerValue) -> Option<(String, String)> {
-        let own = self.lesson.parts.get(part)?;
+        let lesson_part = self.lesson.parts.get(part)?;
         let (question, choice) = match answer {
             AnswerValue::Prediction(choice) => {
-                let Task::Predict(predict) = &own.task else { return None };
+                let Task::Predict(predict) = &lesson_part.task else { return None };
                 (&predict.question, &predict.choices.get(*choice)?.0)
             }
             AnswerValue::Why(choice) => {
-                (&own.why_question()?.question, own.why_question()?.choices.get(*choice)?)
+                (&lesson_part.why_question()?.question, lesson_part.why_question()?.choices.get(*choice)?)
             }
             AnswerValue::Typed(index, typed) => {
                 let questions = self.lesson.questions(part);

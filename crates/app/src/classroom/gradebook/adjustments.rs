@@ -50,10 +50,10 @@ impl Adjustment {
 
     fn row(&self, owners: &Owners, table: &ScoreTable<'_>) -> Option<usize> {
         let has_sent =
-            |all: &Vec<(usize, Sender)>| all.iter().any(|it| Some(&it.1) == self.sender.as_ref());
+            |receipts: &Vec<(usize, Sender)>| receipts.iter().any(|it| Some(&it.1) == self.sender.as_ref());
         let by_sender = || owners.receipts.iter().position(has_sent);
         match &self.listed_as {
-            Some(who) => owners.directory.locate(who).or_else(by_sender),
+            Some(identity) => owners.directory.locate(identity).or_else(by_sender),
             None => by_sender()
                 .or_else(|| table.find(&self.student))
                 .or_else(|| table.find(self.handed_in_as.as_ref()?)),
@@ -83,8 +83,8 @@ impl Grader {
             if Some(100) < *percent || table.position(self.column(exercise)).is_none() {
                 return false;
             }
-            if let Some(known) = self.catalog.find(exercise) {
-                *exercise = exercise_key(known).to_owned();
+            if let Some(lesson) = self.catalog.find(exercise) {
+                *exercise = exercise_key(lesson).to_owned();
             }
         }
         let used = self.book.assignments.iter().enumerate().filter(|it| !self.is_unused(it.0));
@@ -107,13 +107,13 @@ impl Grader {
 
     pub(super) fn apply_adjustments(&self, table: &mut ScoreTable<'_>) {
         let owners = self.owners();
-        let shown = table.assignment.and_then(|index| self.book.assignments.get(index));
+        let shown_assignment = table.assignment.and_then(|index| self.book.assignments.get(index));
         for adjustment in &self.book.adjustments {
             let ids = &adjustment.assignments;
             let Some(row) = adjustment.row(&owners, table) else { continue };
             match &adjustment.value {
                 AdjustedValue::Comment(_)
-                    if shown.is_some_and(|it| !ids.is_empty() && !ids.contains(&it.id)) => {}
+                    if shown_assignment.is_some_and(|it| !ids.is_empty() && !ids.contains(&it.id)) => {}
                 AdjustedValue::Comment(text) => table.students[row].comment.clone_from(text),
                 AdjustedValue::Score { exercise, percent } => {
                     if let Some(column) = table.position(self.column(exercise)) {

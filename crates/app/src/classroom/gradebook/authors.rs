@@ -31,14 +31,14 @@ pub(super) fn rows_of(claims: &[Claim<'_>]) -> Vec<usize> {
 }
 
 impl Evidence {
-    pub(super) fn new(directory: &Directory, all: &[(usize, MatchedReceipt<'_>)]) -> Evidence {
+    pub(super) fn new(directory: &Directory, receipts: &[(usize, MatchedReceipt<'_>)]) -> Evidence {
         let mut names = directory.roster.index().clone();
         let mut typed_names: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
-        for (row, sent) in all {
-            if sent.account().is_some() {
-                names.add_name(*row, &sent.received.receipt.submitter.name);
+        for (row, matched) in receipts {
+            if matched.account().is_some() {
+                names.add_name(*row, &matched.received.receipt.submitter.name);
             }
-            typed_names.entry(*row).or_default().insert(student_key(sent.received.typed_name()));
+            typed_names.entry(*row).or_default().insert(student_key(matched.received.typed_name()));
         }
         Evidence {
             names,
@@ -56,32 +56,32 @@ impl Evidence {
             return Some(rows);
         }
         let (named, identified) = (self.names.named(typed), self.names.identified(typed));
-        let mut meant = identified.clone();
-        meant.retain(|row| named.is_empty() || named.contains(row));
-        if meant.is_empty() {
-            meant.clone_from(&named);
+        let mut named_authors = identified.clone();
+        named_authors.retain(|row| named.is_empty() || named.contains(row));
+        if named_authors.is_empty() {
+            named_authors.clone_from(&named);
         }
-        meant.extend(claims.iter().filter(|it| it.sent.is_typed()).filter_map(|it| it.sent.row));
-        let own: Vec<usize> = rows.iter().copied().filter(|row| meant.contains(row)).collect();
-        match own.len() {
-            0 if meant.is_empty() => self.by_nickname(&rows, typed),
+        named_authors.extend(claims.iter().filter(|it| it.sent.is_typed()).filter_map(|it| it.sent.row));
+        let submitting_authors: Vec<usize> = rows.iter().copied().filter(|row| named_authors.contains(row)).collect();
+        match submitting_authors.len() {
+            0 if named_authors.is_empty() => self.by_nickname(&rows, typed),
             0 => {
                 // A mistyped ID, or Ann Marie Lee who typed Ann Lee.
-                let may_be_own =
+                let may_be_author =
                     |row: &usize| named.contains(row) || self.names.resemblance(typed, *row).1;
-                (!named.is_empty() && !rows.iter().any(may_be_own)).then_some(own)
+                (!named.is_empty() && !rows.iter().any(may_be_author)).then_some(submitting_authors)
             }
-            1 => Some(own),
-            _ => is_coincidence(claims).then_some(own),
+            1 => Some(submitting_authors),
+            _ => is_coincidence(claims).then_some(submitting_authors),
         }
     }
 
     fn by_nickname(&mut self, rows: &[usize], typed: &str) -> Option<Vec<usize>> {
         let (key, names) = (student_key(typed), &self.names);
         let similar = self.similar.entry(key.clone()).or_insert_with(|| names.similar(typed));
-        let mut alike: Vec<usize> =
+        let mut candidates: Vec<usize> =
             rows.iter().copied().filter(|it| similar.contains(it)).collect();
-        if alike.is_empty() {
+        if candidates.is_empty() {
             // A classmate who used another name in their own hand-in did not use this one, unless the two swapped.
             let is_doubtful = |name: &String| *name == key || names.resemblance(name, rows[0]).1;
             let may_use_it =
@@ -89,9 +89,9 @@ impl Evidence {
             if similar.iter().any(may_use_it) {
                 return None;
             }
-            alike.extend(rows.iter().filter(|row| 0 < names.resemblance(typed, **row).0));
+            candidates.extend(rows.iter().filter(|row| 0 < names.resemblance(typed, **row).0));
         }
-        single_student(&alike).or(single_student(rows)).map(|row| vec![row])
+        single_student(&candidates).or(single_student(rows)).map(|row| vec![row])
     }
 }
 

@@ -33,10 +33,10 @@ impl Catalog {
         let index = self.exercises.len();
         // A teacher's copy of a built-in lesson stays theirs when the lesson is corrected. If a correction was
         // reverted, the two versions name each other, and the later one counts.
-        let yields = |successor: &Lesson| {
+        let successor_yields = |successor: &Lesson| {
             successor.id != CUSTOM_ID || exercise.replaces().any(|it| it == successor.digest)
         };
-        if self.find(&exercise.digest).is_some_and(yields) {
+        if self.find(&exercise.digest).is_some_and(successor_yields) {
             self.by_replaced.remove(&exercise.digest);
         }
         self.by_replaced.extend(exercise.replaces().map(|digest| (digest.to_owned(), index)));

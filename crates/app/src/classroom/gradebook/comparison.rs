@@ -85,7 +85,7 @@ impl Grader {
         let by_receipt: BTreeMap<_, usize> = rows
             .flat_map(|(row, all)| all.iter().map(move |it| (key(&new.book.receipts[it.0]), row)))
             .gather();
-        let find = |row: usize| {
+        let find_row = |row: usize| {
             // The table also finds another student's row by the name in a hand-in that was copied.
             let has_name =
                 |it: &usize| student_key(&new_owners.label(*it)) == student_key(&owners.label(row));
@@ -93,11 +93,11 @@ impl Grader {
             let mut receipts = owners.receipts[row].iter().map(|it| key(&self.book.receipts[it.0]));
             let by_work = receipts.find_map(|it| by_receipt.get(&it).copied());
             match owners.identity(row) {
-                Some(who) => new_owners.directory.locate(who).or_else(by_name).or(by_work),
+                Some(identity) => new_owners.directory.locate(identity).or_else(by_name).or(by_work),
                 None => by_work.or_else(by_name),
             }
         };
-        (0..old_table.students.len()).map(find).collect()
+        (0..old_table.students.len()).map(find_row).collect()
     }
 
     fn exercise_grades(
@@ -108,18 +108,18 @@ impl Grader {
         let grades =
             |(column, (digest, exercise)): (usize, &(&str, Option<&crate::formats::Lesson>))| {
                 // Without its exercise, a column goes by the version that the hand-ins name.
-                let named = old_table
+                let entry_digests = old_table
                     .students
                     .iter()
                     .flat_map(|it| &it.entries[column])
                     .map(|it| &*it.exercise);
-                let found = [*digest]
+                let new_column = [*digest]
                     .into_iter()
-                    .chain(named)
+                    .chain(entry_digests)
                     .find_map(|it| new_table.position(new.column(it)));
                 let title = exercise.map(|it| &it.title).or(self.book.titles.get(*digest));
                 let kind = GradeKind::Exercise(title.map_or(*digest, |it| it).to_owned());
-                (kind, [means(old_table, &[column]), means(new_table, found.as_slice())])
+                (kind, [means(old_table, &[column]), means(new_table, new_column.as_slice())])
             };
         old_table.columns.iter().enumerate().map(grades).collect()
     }

@@ -48,46 +48,46 @@ impl Directory {
     }
 
     /// The student whom a row of this or an earlier table describes.
-    pub(super) fn locate(&self, who: &Identity) -> Option<usize> {
-        self.by_identifier(who).or_else(|| self.by_account(who)).or_else(|| self.by_name(who))
+    pub(super) fn locate(&self, identity: &Identity) -> Option<usize> {
+        self.by_identifier(identity).or_else(|| self.by_account(identity)).or_else(|| self.by_name(identity))
     }
 
     /// The student with this account, unless the name is a classmate's.
-    pub(super) fn by_account(&self, who: &Identity) -> Option<usize> {
-        self.by_account.get(&who.account?).copied().filter(|row| self.may_be_called(*row, who))
+    pub(super) fn by_account(&self, identity: &Identity) -> Option<usize> {
+        self.by_account.get(&identity.account?).copied().filter(|row| self.may_be_called(*row, identity))
     }
 
     /// The student with this ID or email address, unless the name is a classmate's.
-    pub(super) fn by_identifier(&self, who: &Identity) -> Option<usize> {
+    pub(super) fn by_identifier(&self, identity: &Identity) -> Option<usize> {
         let find = |text| single_student(self.roster.index().with_identifier(text));
-        let by_id = find(&who.id)
-            .filter(|row| MIN_ID_LENGTH <= who.id.len() && !self.students[*row].id.is_empty());
-        by_id.into_iter().chain(find(&who.email)).find(|row| self.may_be_called(*row, who))
+        let by_id = find(&identity.id)
+            .filter(|row| MIN_ID_LENGTH <= identity.id.len() && !self.students[*row].id.is_empty());
+        by_id.into_iter().chain(find(&identity.email)).find(|row| self.may_be_called(*row, identity))
     }
 
     /// The only student with this name, unless something shows that they are a namesake.
-    pub(super) fn by_name(&self, who: &Identity) -> Option<usize> {
-        let named = self.roster.index().named(&who.name);
-        if let Some((nth, count)) = who.namesake {
-            let row = *named.get(nth).filter(|_| named.len() == count)?;
-            return (self.students[row] == *who).then_some(row);
+    pub(super) fn by_name(&self, identity: &Identity) -> Option<usize> {
+        let namesakes = self.roster.index().named(&identity.name);
+        if let Some((nth, count)) = identity.namesake {
+            let row = *namesakes.get(nth).filter(|_| namesakes.len() == count)?;
+            return (self.students[row] == *identity).then_some(row);
         }
         let row =
-            if named.is_empty() { self.roster.find(&who.name)? } else { single_student(&named)? };
+            if namesakes.is_empty() { self.roster.find(&identity.name)? } else { single_student(&namesakes)? };
         let listed = &self.students[row];
         let differ = |a: &str, b: &str| {
             MIN_ID_LENGTH <= a.len().min(b.len())
                 && a.contains('@') == b.contains('@')
                 && identifier_key(a) != identifier_key(b)
         };
-        let is_another = differ(&who.id, &listed.id)
-            || differ(&who.email, &listed.email)
-            || matches!((who.account, listed.account), (Some(Account::Canvas(a)), Some(Account::Canvas(b))) if a != b);
+        let is_another = differ(&identity.id, &listed.id)
+            || differ(&identity.email, &listed.email)
+            || matches!((identity.account, listed.account), (Some(Account::Canvas(a)), Some(Account::Canvas(b))) if a != b);
         (!is_another).then_some(row)
     }
 
-    fn may_be_called(&self, row: usize, who: &Identity) -> bool {
-        let named = self.roster.index().named(&who.name);
+    fn may_be_called(&self, row: usize, identity: &Identity) -> bool {
+        let named = self.roster.index().named(&identity.name);
         named.is_empty() || named.contains(&row)
     }
 
@@ -111,13 +111,13 @@ impl Directory {
 
         let phrases = (1..=MAX_NAME_WORDS).rev().flat_map(|count| words.windows(count));
         let mut phrases = phrases.map(|it| it.join(" ")).map(|it| (index.named(&it), it));
-        let (mut named, phrase) = phrases.find(|it| !it.0.is_empty()).unwrap_or_default();
+        let (mut rows, phrase) = phrases.find(|it| !it.0.is_empty()).unwrap_or_default();
         match identified {
-            Some(row) if named.contains(&row) => named = vec![row],
-            Some(row) => named.push(row),
+            Some(row) if rows.contains(&row) => rows = vec![row],
+            Some(row) => rows.push(row),
             None if is_new(&phrase) => {}
-            None => named.clear(),
+            None => rows.clear(),
         }
-        named
+        rows
     }
 }

@@ -115,8 +115,8 @@ fn wrong_action(task: &TaskResult, details: &GradeDetails) -> Option<StudentMist
 }
 
 fn unmet_goal(task: &TaskResult, exercise: &Lesson) -> Option<StudentMistake> {
-    let Task::Exercise(own) = &exercise.parts.get(task.part)?.task else { return None };
-    let goal = task.goals.iter().take(own.goals.len()).position(|holds| !holds)?;
+    let Task::Exercise(definition) = &exercise.parts.get(task.part)?.task else { return None };
+    let goal = task.goals.iter().take(definition.goals.len()).position(|holds| !holds)?;
     let kind = MistakeKind::UnmetGoal(goal);
     (!task.actions.is_empty()).then_some(StudentMistake {
         part: task.part,

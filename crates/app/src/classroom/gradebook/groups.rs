@@ -14,53 +14,53 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The name of the group for each receipt that is a group's, by the receipt's index.
 pub(super) fn find_groups(
     directory: &Directory,
-    all: &[ResolvedReceipt<'_>],
+    receipts: &[ResolvedReceipt<'_>],
 ) -> BTreeMap<usize, String> {
     if directory.students.is_empty() {
         return BTreeMap::new();
     }
-    let unnumbered = all.iter().filter(|it| it.receipt.submitter.account.is_none());
+    let unnumbered = receipts.iter().filter(|it| it.receipt.submitter.account.is_none());
     let unnumbered =
         unnumbered.filter_map(|it| Some((it.index, default_group(&it.receipt.path)?.to_owned())));
     unnumbered
-        .chain(named_after_groups(directory, all))
+        .chain(named_after_groups(directory, receipts))
         .chain(
-            all.iter()
+            receipts.iter()
                 .filter_map(|it| Some((it.index, group_prefix(directory, &it.receipt.submitter)?))),
         )
-        .chain(shared_by_members(directory, all))
+        .chain(shared_by_members(directory, receipts))
         .gather()
 }
 
 /// The files with a group's name. Any name counts as one if most files are named after no student.
-fn named_after_groups(directory: &Directory, all: &[ResolvedReceipt<'_>]) -> Vec<(usize, String)> {
-    let submitters = all.iter().map(|it| (it, &it.receipt.submitter));
+fn named_after_groups(directory: &Directory, receipts: &[ResolvedReceipt<'_>]) -> Vec<(usize, String)> {
+    let submitters = receipts.iter().map(|it| (it, &it.receipt.submitter));
     let named: Vec<_> =
-        submitters.filter(|(_, who)| who.account.is_some() && !who.name.is_empty()).collect();
+        submitters.filter(|(_, identity)| identity.account.is_some() && !identity.name.is_empty()).collect();
     let mut unlisted = named.clone();
-    unlisted.retain(|(it, who)| {
-        directory.roster.index().named(&who.name).is_empty()
-            && !shared_words(it.typed_name(), &who.name).1
+    unlisted.retain(|(it, identity)| {
+        directory.roster.index().named(&identity.name).is_empty()
+            && !shared_words(it.typed_name(), &identity.name).1
     });
-    let has_another_s_number = |who: &Identity| {
-        let student = directory.by_account(who).map(|row| &directory.students[row].name);
+    let has_another_s_number = |identity: &Identity| {
+        let student = directory.by_account(identity).map(|row| &directory.students[row].name);
         // With anonymous marking, all files have the same word for a name.
-        student.is_some_and(|name| !name.is_empty() && shared_words(name, &who.name).0 == 0)
-            && unlisted.iter().all(|(_, it)| it.name != who.name || it.account == who.account)
+        student.is_some_and(|name| !name.is_empty() && shared_words(name, &identity.name).0 == 0)
+            && unlisted.iter().all(|(_, it)| it.name != identity.name || it.account == identity.account)
     };
     let are_groups =
         named.len() < 2 * unlisted.len() && unlisted.iter().any(|it| has_another_s_number(it.1));
-    unlisted.retain(|(_, who)| are_groups || directory.roster.is_group_name(&who.name));
-    unlisted.into_iter().map(|(it, who)| (it.index, who.name.clone())).collect()
+    unlisted.retain(|(_, identity)| are_groups || directory.roster.is_group_name(&identity.name));
+    unlisted.into_iter().map(|(it, identity)| (it.index, identity.name.clone())).collect()
 }
 
 /// The group in `Owls-Ann Lee`, as an older Moodle names each member's copy of a group's work.
-fn group_prefix(directory: &Directory, who: &Identity) -> Option<String> {
-    let row = directory.by_account(who).filter(|_| directory.roster.is_worksheet())?;
+fn group_prefix(directory: &Directory, identity: &Identity) -> Option<String> {
+    let row = directory.by_account(identity).filter(|_| directory.roster.is_worksheet())?;
     let group = directory.roster.group_of(row);
     let prefix = format!("{}-", group.replace('_', " "));
     let is_added =
-        who.name.starts_with(&prefix) && !directory.students[row].name.starts_with(&prefix);
+        identity.name.starts_with(&prefix) && !directory.students[row].name.starts_with(&prefix);
     (is_added && !group.is_empty()).then_some(group)
 }
 

@@ -142,9 +142,9 @@ impl Grader {
             links = find_links(text);
         }
         // A mail can look like a table, but its links are wrapped across the rows.
-        let is_read = |link: &&FoundLink| link.submission.is_ok();
-        let in_rows = rows.iter().flat_map(|row| &row.2).filter(is_read).count();
-        if rows.is_empty() || in_rows < links.iter().filter(is_read).count() {
+        let is_readable = |link: &&FoundLink| link.submission.is_ok();
+        let row_link_count = rows.iter().flat_map(|row| &row.2).filter(is_readable).count();
+        if rows.is_empty() || row_link_count < links.iter().filter(is_readable).count() {
             self.add_links(file, links, ids);
         } else {
             for (place, receipt, mut links) in rows {
@@ -184,9 +184,9 @@ impl Grader {
     ) {
         let submission = match submission {
             Ok(submission) => submission,
-            Err(why) => {
+            Err(error) => {
                 return self
-                    .record_outcome(source, InputOutcome::Unreadable(InputError::HandIn(why)));
+                    .record_outcome(source, InputOutcome::Unreadable(InputError::HandIn(error)));
             }
         };
         let entries: Vec<_> = submission.attempts().iter().map(GradebookEntry::new).collect();
@@ -207,14 +207,14 @@ impl Grader {
         ids: &mut BTreeSet<u64>,
     ) -> InputOutcome {
         let (name, book) = (entries[0].name.clone(), &mut self.book);
-        let new = entries.iter().filter(|entry| !ids.contains(&entry.id)).count();
+        let new_count = entries.iter().filter(|entry| !ids.contains(&entry.id)).count();
         let (count, has_account) = (book.receipts.len(), receipt.submitter.account.is_some());
-        if MAX_ENTRIES < count.max(book.entries.len() + new) {
+        if MAX_ENTRIES < count.max(book.entries.len() + new_count) {
             return InputOutcome::Unreadable(InputError::Full);
         }
         book.entries.extend(entries.iter().filter(|entry| ids.insert(entry.id)).cloned());
         let index = receipt.add_to(&mut book.receipts);
-        match new {
+        match new_count {
             0 if !has_account => InputOutcome::Duplicate(name),
             0 if index < count => InputOutcome::Repeated,
             _ => InputOutcome::Added(name, index),
@@ -279,31 +279,31 @@ impl Grader {
         let columns = |keys: &[String]| {
             keys.iter().map(|key| self.column(key).to_owned()).collect::<Vec<_>>()
         };
-        let wanted = columns(&linked.exercises);
+        let linked_columns = columns(&linked.exercises);
         let is_handed_in = |key: &&String| {
             let mut work =
                 self.book.entries.iter().filter(|it| self.column(&it.exercise) == self.column(key));
             work.any(|it| self.findings(it).is_none() || self.origin(it) == Some(linked.id))
         };
-        let agreed = |(index, known): (usize, &SavedAssignment)| {
-            if known.id != linked.id || (linked.id == 0 && columns(&known.exercises) != wanted) {
+        let reconcile = |(index, saved): (usize, &SavedAssignment)| {
+            if saved.id != linked.id || (linked.id == 0 && columns(&saved.exercises) != linked_columns) {
                 return None;
             }
             let others =
-                known.exercises.iter().filter(|key| wanted.iter().all(|it| it != self.column(key)));
+                saved.exercises.iter().filter(|key| linked_columns.iter().all(|it| it != self.column(key)));
             Some((
                 index,
                 linked.exercises.iter().chain(others.filter(is_handed_in)).cloned().collect(),
             ))
         };
         let found: Vec<(usize, Vec<String>)> =
-            self.book.assignments.iter().enumerate().filter_map(agreed).collect();
+            self.book.assignments.iter().enumerate().filter_map(reconcile).collect();
         if found.is_empty() {
             self.book.assignments.push(linked);
         }
         for (index, exercises) in found {
-            let known = &mut self.book.assignments[index];
-            (known.exercises, known.is_draft) = (exercises, false);
+            let saved = &mut self.book.assignments[index];
+            (saved.exercises, saved.is_draft) = (exercises, false);
         }
     }
     /// Adds an exercise and returns its key. An old link in a chat never undoes a correction, but a file may bring new
@@ -317,14 +317,14 @@ impl Grader {
         let is_known =
             |it: &&Lesson| !is_file || it.id == CUSTOM_ID || it.digest == exercise.digest;
         let found = self.catalog.find(&exercise.digest).filter(is_known);
-        let known = found.map(|it| it.digest == exercise.digest);
-        if known.is_none()
+        let is_current_version = found.map(|it| it.digest == exercise.digest);
+        if is_current_version.is_none()
             && exercise.replaces().all(|old| self.selected_digests.iter().all(|it| it != old))
         {
             self.catalog.insert(exercise.clone());
         }
         let key = exercise_key(&exercise).to_owned();
-        if known.is_none_or(|is_current| is_current && is_file) {
+        if is_current_version.is_none_or(|is_current| is_current && is_file) {
             self.report.exercises.push((exercise, is_file));
         }
         Ok(key)
@@ -341,19 +341,19 @@ impl Grader {
         let status = |(_, outcome): &(String, InputOutcome)| match outcome {
             InputOutcome::Added(_, receipt) => {
                 let ids = self.book.receipts.get(*receipt).into_iter().flat_map(|it| &it.entries);
-                let counts = |id| {
+                let counts_for_row = |id| {
                     rows.get(receipt).is_none_or(|row| owners.rows_of(id).any(|it| it == *row))
                 };
                 let entries = ids.filter_map(|id| by_id.get(id).copied());
-                let all = entries.map(|entry| match self.status(entry) {
-                    InputStatus::Graded if !counts(entry.id) => (InputStatus::Withheld, None),
+                let entry_statuses = entries.map(|entry| match self.status(entry) {
+                    InputStatus::Graded if !counts_for_row(entry.id) => (InputStatus::Withheld, None),
                     status => (status, Some(entry)),
                 });
                 // A link with several exercises gets the worst status among the selected ones.
                 let rank = |(status, _): &(InputStatus, _)| {
                     (*status != InputStatus::OtherExercise, *status)
                 };
-                all.max_by_key(rank).unwrap_or((InputStatus::Graded, None))
+                entry_statuses.max_by_key(rank).unwrap_or((InputStatus::Graded, None))
             }
             InputOutcome::Duplicate(_) | InputOutcome::Repeated => (InputStatus::Duplicate, None),
             InputOutcome::Handout => (InputStatus::Handout, None),

@@ -118,9 +118,9 @@ impl Grader {
     }
     /// The replayed hand-ins for one exercise.
     pub fn results_of(&self, exercise: &Lesson) -> ClassResults {
-        let mut marks = ClassResults::default();
-        self.details(exercise).fill(self, &mut marks);
-        marks
+        let mut results = ClassResults::default();
+        self.details(exercise).fill(self, &mut results);
+        results
     }
 
     /// The scored parts of each row of [`Grader::results_of`].
@@ -163,19 +163,19 @@ impl Grader {
 
     /// Queues the hand-ins without a score, then the others for the exercise whose details are shown. Call it after
     /// every change to the entries or the catalog.
-    pub(crate) fn schedule(&mut self, detailed: Option<&str>) {
-        let mut known = std::mem::take(&mut self.grades);
+    pub(crate) fn schedule(&mut self, detailed_digest: Option<&str>) {
+        let mut old_grades = std::mem::take(&mut self.grades);
         let (mut unscored, mut scored) = (Vec::new(), Vec::new());
         for index in 0..self.book.entries.len() {
             let entry = &self.book.entries[index];
             let Some(exercise) = self.exercise(&entry.exercise) else { continue };
             let key = job_key(entry.id, &exercise.digest);
-            if let Some(grade) = known.remove(&key) {
+            if let Some(grade) = old_grades.remove(&key) {
                 self.set_score(index, &grade);
                 self.grades.insert(key, grade);
             } else if self.score(entry).is_none() {
                 unscored.push((key, index));
-            } else if detailed == Some(&exercise.digest) || self.needs_replay(entry) {
+            } else if detailed_digest == Some(&exercise.digest) || self.needs_replay(entry) {
                 scored.push((key, index));
             }
         }
@@ -217,15 +217,15 @@ impl Grader {
 
     /// The rows of an exercise's detailed table.
     pub(crate) fn details(&self, exercise: &Lesson) -> DetailRows {
-        let is_for_it = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
+        let is_for_exercise = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
-        let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_it).map(row).collect();
+        let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_exercise).map(row).collect();
         // If there is only one exercise, a damaged hand-in must be for it.
         if self.selected_digests.len() == 1
             || (!rows.is_empty() && rows.len() == self.book.entries.len())
         {
             rows.extend(self.book.unreadable.iter().filter_map(|(source, error)| match error {
-                InputError::HandIn(trouble) => Some((source.clone(), Err(trouble.clone()))),
+                InputError::HandIn(hand_in_error) => Some((source.clone(), Err(hand_in_error.clone()))),
                 _ => None,
             }));
         }
@@ -245,14 +245,14 @@ impl DetailRows {
         self.rows.len()
     }
     /// Appends the rows that were replayed since the last call, up to the first that is not.
-    pub(crate) fn fill(&mut self, grader: &Grader, marks: &mut ClassResults) {
-        while let Some((name, key)) = self.rows.get(marks.0.len()) {
+    pub(crate) fn fill(&mut self, grader: &Grader, results: &mut ClassResults) {
+        while let Some((name, key)) = self.rows.get(results.0.len()) {
             let grade = match key {
                 Ok(key) => grader.grades.get(key).map(|it| it.result.clone()),
-                Err(trouble) => Some(Err(trouble.clone())),
+                Err(hand_in_error) => Some(Err(hand_in_error.clone())),
             };
             let Some(grade) = grade else { return };
-            self.same_runs.add(marks, name.clone(), grade);
+            self.same_runs.add(results, name.clone(), grade);
         }
     }
 }

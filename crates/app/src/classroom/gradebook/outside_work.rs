@@ -41,16 +41,16 @@ impl Grader {
 
     /// The outside work that would raise a score in an assignment, and that which the teacher has already decided on.
     pub(crate) fn outside_work<'a>(&self, table: &ScoreTable<'a>) -> Vec<OutsideWork<'a>> {
-        let mut all = self.work_without_assignment(table);
+        let mut found = self.work_without_assignment(table);
         for (index, assignment) in self.book.assignments.iter().enumerate() {
             let is_chosen = !self.selected_digests.is_empty()
                 || self.book.roster_options.source == Some(ScoreSource::Assignment(index));
             if assignment.has_points && (is_chosen || !self.is_unused(index)) {
                 let students = table.students.iter().enumerate();
-                all.extend(students.flat_map(|(row, it)| self.work_outside(index, row, it)));
+                found.extend(students.flat_map(|(row, it)| self.work_outside(index, row, it)));
             }
         }
-        all
+        found
     }
 
     fn work_outside<'a>(
@@ -60,31 +60,31 @@ impl Grader {
         student: &StudentScores<'a>,
     ) -> Vec<OutsideWork<'a>> {
         let assignment = &self.book.assignments[index];
-        let is_own = |entry: &&&GradebookEntry| self.origin(entry) == Some(assignment.id);
-        let has_own = student.entries.iter().flatten().any(|it| is_own(&it));
-        let mut all: Vec<OutsideWork<'a>> = Vec::new();
+        let is_from_assignment = |entry: &&&GradebookEntry| self.origin(entry) == Some(assignment.id);
+        let has_assigned_work = student.entries.iter().flatten().any(|it| is_from_assignment(&it));
+        let mut found: Vec<OutsideWork<'a>> = Vec::new();
         for column in &student.entries {
             let best =
-                column.iter().filter(is_own).map(|it| self.percent_value(it)).max().unwrap_or(0);
+                column.iter().filter(is_from_assignment).map(|it| self.percent_value(it)).max().unwrap_or(0);
             for &entry in
-                column.iter().filter(|it| !is_own(it) && self.includes_exercise(assignment, it))
+                column.iter().filter(|it| !is_from_assignment(it) && self.includes_exercise(assignment, it))
             {
                 let (decision, origin) = (self.decision(entry, assignment.id), self.origin(entry));
                 if decision.is_none() && self.percent_value(entry) <= best {
                     continue;
                 }
                 // It was handed in for another assignment, so the teacher does not have to decide.
-                let is_other = assignment.earlier_entries.contains(&entry.id)
-                    || has_own && self.scoring(entry) != Scoring::Outside;
-                let is_accepted = decision.or(is_other.then_some(false));
+                let is_for_another = assignment.earlier_entries.contains(&entry.id)
+                    || has_assigned_work && self.scoring(entry) != Scoring::Outside;
+                let is_accepted = decision.or(is_for_another.then_some(false));
                 let is_same_hand_in = |it: &&mut OutsideWork<'a>| {
                     origin.is_some()
                         && (self.origin(it.entries[0]), it.is_accepted) == (origin, is_accepted)
                         && it.entries.iter().all(|other| other.exercise != entry.exercise)
                 };
-                match all.iter_mut().find(is_same_hand_in) {
+                match found.iter_mut().find(is_same_hand_in) {
                     Some(work) => work.entries.push(entry),
-                    None => all.push(OutsideWork {
+                    None => found.push(OutsideWork {
                         assignment: assignment.id,
                         rows: vec![row],
                         entries: vec![entry],
@@ -93,11 +93,11 @@ impl Grader {
                 }
             }
         }
-        all
+        found
     }
 
     fn work_without_assignment<'a>(&self, table: &ScoreTable<'a>) -> Vec<OutsideWork<'a>> {
-        let mut all: Vec<OutsideWork<'a>> = Vec::new();
+        let mut found: Vec<OutsideWork<'a>> = Vec::new();
         for (row, student) in table.students.iter().enumerate() {
             for &entry in student.entries.iter().flatten() {
                 let Some(assignment) = self.unknown_origin(entry) else { continue };
@@ -107,7 +107,7 @@ impl Grader {
                 {
                     continue;
                 }
-                match all
+                match found
                     .iter_mut()
                     .find(|it| (it.assignment, it.is_accepted) == (assignment, is_accepted))
                 {
@@ -117,11 +117,11 @@ impl Grader {
                     }
                     None => {
                         let (rows, entries) = (vec![row], vec![entry]);
-                        all.push(OutsideWork { assignment, rows, entries, is_accepted });
+                        found.push(OutsideWork { assignment, rows, entries, is_accepted });
                     }
                 }
             }
         }
-        all
+        found
     }
 }

@@ -87,24 +87,24 @@ impl Owners {
         }
     }
 
-    fn new(directory: Directory, all: &[ResolvedReceipt<'_>], choices: &[OwnerChoice]) -> Owners {
+    fn new(directory: Directory, resolved: &[ResolvedReceipt<'_>], choices: &[OwnerChoice]) -> Owners {
         let decisions: Decisions<'_> =
             choices.iter().filter_map(|it| Some((&it.subject, it.decision.as_ref()?))).gather();
-        let groups = find_groups(&directory, all);
-        let (of_groups, mut sent): (Vec<_>, Vec<_>) = find_senders(&directory, all)
+        let groups = find_groups(&directory, resolved);
+        let (group_receipts, mut matched): (Vec<_>, Vec<_>) = find_senders(&directory, resolved)
             .into_iter()
             .partition(|it| groups.contains_key(&it.received.index));
         let mut owners = Owners { directory, ..Owners::default() };
         if !owners.directory.students.is_empty() {
-            owners.ask_for_senders(&mut sent, &decisions);
+            owners.ask_for_senders(&mut matched, &decisions);
         }
-        for mut work in of_groups {
+        for mut work in group_receipts {
             (work.row, work.label) = (None, groups[&work.received.index].clone());
             owners.groups.insert(work.label.clone());
-            sent.push(work);
+            matched.push(work);
         }
-        sent.arrange_by(|it| it.received.index);
-        let placed = owners.assign_rows(sent);
+        matched.arrange_by(|it| it.received.index);
+        let placed = owners.assign_rows(matched);
         owners.find_authors(&placed, &decisions);
         let mut labels = BTreeSet::new();
         for question in &mut owners.questions {
@@ -117,28 +117,28 @@ impl Owners {
         owners
     }
 
-    fn ask_for_senders(&mut self, all: &mut [MatchedReceipt<'_>], decisions: &Decisions<'_>) {
+    fn ask_for_senders(&mut self, matched_receipts: &mut [MatchedReceipt<'_>], decisions: &Decisions<'_>) {
         let mut questions: BTreeMap<Sender, OwnerQuestion> = BTreeMap::new();
-        for sent in all {
-            let subject = Subject::Sender(sent.sender.clone());
+        for matched in matched_receipts {
+            let subject = Subject::Sender(matched.sender.clone());
             let counts_for = match decisions.get(&subject) {
-                Some(Decision::Student(who)) => self.directory.locate(who).map(|row| vec![row]),
+                Some(Decision::Student(identity)) => self.directory.locate(identity).map(|row| vec![row]),
                 // A later roster may have the student.
-                Some(Decision::LeftOut) if sent.row.is_none() => Some(Vec::new()),
-                _ if sent.row.is_some() => continue,
+                Some(Decision::LeftOut) if matched.row.is_none() => Some(Vec::new()),
+                _ if matched.row.is_some() => continue,
                 _ => None,
             };
-            sent.row = counts_for.iter().flatten().next().copied();
-            let question = questions.entry(sent.sender.clone()).or_insert_with(|| OwnerQuestion {
-                label: sent.label.clone(),
-                typed_name: sent.received.typed_name().to_owned(),
-                path: sent.received.receipt.path.clone(),
+            matched.row = counts_for.iter().flatten().next().copied();
+            let question = questions.entry(matched.sender.clone()).or_insert_with(|| OwnerQuestion {
+                label: matched.label.clone(),
+                typed_name: matched.received.typed_name().to_owned(),
+                path: matched.received.receipt.path.clone(),
                 is_answered: counts_for.is_some(),
                 counts_for,
                 ..OwnerQuestion::default()
             });
             question.subjects.insert(subject);
-            question.exercises.extend(sent.received.entries.iter().map(|it| it.exercise.clone()));
+            question.exercises.extend(matched.received.entries.iter().map(|it| it.exercise.clone()));
         }
         self.questions.extend(questions.into_values());
     }
@@ -146,13 +146,13 @@ impl Owners {
     /// Gives each sender who is not on the roster a row.
     fn assign_rows<'a>(
         &mut self,
-        all: Vec<MatchedReceipt<'a>>,
+        matched_receipts: Vec<MatchedReceipt<'a>>,
     ) -> Vec<(usize, MatchedReceipt<'a>)> {
         let (mut keys, mut seen) = (BTreeMap::new(), BTreeSet::new());
-        for sent in all.iter().filter(|it| it.row.is_none()) {
-            let key = keys.entry(sent.sender.clone()).or_insert_with(|| student_key(&sent.label));
+        for matched in matched_receipts.iter().filter(|it| it.row.is_none()) {
+            let key = keys.entry(matched.sender.clone()).or_insert_with(|| student_key(&matched.label));
             if seen.insert(key.clone()) {
-                self.unlisted_names.push(sent.label.clone());
+                self.unlisted_names.push(matched.label.clone());
             }
         }
         self.unlisted_names.arrange_by(|name| name.to_lowercase());
@@ -160,12 +160,12 @@ impl Owners {
         let rows: BTreeMap<String, usize> =
             self.unlisted_names.iter().map(|name| student_key(name)).zip(first..).gather();
         self.receipts = vec![Vec::new(); first + rows.len()];
-        let place = |sent: MatchedReceipt<'a>| {
-            let row = sent.row.unwrap_or_else(|| rows[&keys[&sent.sender]]);
-            self.receipts[row].push((sent.received.index, sent.sender.clone()));
-            (row, sent)
+        let assign_row = |matched: MatchedReceipt<'a>| {
+            let row = matched.row.unwrap_or_else(|| rows[&keys[&matched.sender]]);
+            self.receipts[row].push((matched.received.index, matched.sender.clone()));
+            (row, matched)
         };
-        all.into_iter().map(place).collect()
+        matched_receipts.into_iter().map(assign_row).collect()
     }
 
     fn find_authors(&mut self, placed: &[(usize, MatchedReceipt<'_>)], decisions: &Decisions<'_>) {
@@ -228,9 +228,9 @@ fn decided(decision: &Decision, claims: &[Claim<'_>]) -> Option<Vec<usize>> {
     let Decision::Authors(senders) = decision else { return None };
     let mut authors = Vec::new();
     for row in rows_of(claims) {
-        let is_own =
+        let is_row_sender =
             |sender: &Sender| claims.iter().any(|it| it.row == row && it.sent.sender == *sender);
-        let counts = senders.iter().filter(|it| is_own(&it.0)).map(|it| it.1).max()?;
+        let counts = senders.iter().filter(|it| is_row_sender(&it.0)).map(|it| it.1).max()?;
         authors.extend(counts.then_some(row));
     }
     Some(authors)
@@ -244,26 +244,26 @@ impl Grader {
         };
         let selected = || book.entries.iter().filter(is_selected);
         let entries: Vec<u64> = selected().map(|entry| entry.id).collect();
-        let mut last = self.owners_cache.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if !Arc::ptr_eq(&last.owners.directory.roster, &roster)
-            || (&last.entries, &last.receipts, &last.choices)
+        let mut cached = self.owners_cache.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if !Arc::ptr_eq(&cached.owners.directory.roster, &roster)
+            || (&cached.entries, &cached.receipts, &cached.choices)
                 != (&entries, &book.receipts, &book.choices)
         {
             let by_id: BTreeMap<u64, &GradebookEntry> = selected().map(|it| (it.id, it)).gather();
-            let all = book.receipts.iter().enumerate().map(|(index, receipt)| {
+            let resolved = book.receipts.iter().enumerate().map(|(index, receipt)| {
                 let entries = receipt.entries.iter().filter_map(|id| by_id.get(id).copied());
                 ResolvedReceipt { index, receipt, entries: entries.collect() }
             });
-            let all: Vec<ResolvedReceipt<'_>> = all.filter(|it| !it.entries.is_empty()).collect();
-            let owners = Arc::new(Owners::new(Directory::new(roster), &all, &book.choices));
-            *last = Derived {
+            let resolved: Vec<ResolvedReceipt<'_>> = resolved.filter(|it| !it.entries.is_empty()).collect();
+            let owners = Arc::new(Owners::new(Directory::new(roster), &resolved, &book.choices));
+            *cached = Derived {
                 entries,
                 receipts: book.receipts.clone(),
                 choices: book.choices.clone(),
                 owners,
             };
         }
-        Arc::clone(&last.owners)
+        Arc::clone(&cached.owners)
     }
 
     /// Answers a question of these owners, or takes the answer back. False if the answer does not fit.

@@ -58,7 +58,7 @@ impl GradingQueue {
     }
     /// Marks a job as finished. Returns the index of its entry, unless the job is no longer wanted.
     pub(super) fn finish(&mut self, key: u64) -> Option<usize> {
-        self.playing.take_if(|(own, _)| *own == key);
+        self.playing.take_if(|(playing_key, _)| *playing_key == key);
         self.open.remove(&key).inspect(|_| self.done += 1)
     }
 

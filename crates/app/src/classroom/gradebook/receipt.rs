@@ -100,11 +100,11 @@ impl Account {
 impl Receipt {
     /// Whether both receipts record the same submission, such as a worksheet's row and a zip's folder.
     fn is_same(&self, other: &Receipt) -> bool {
-        let (own, theirs) = (&self.submitter, &other.submitter);
+        let (ours, theirs) = (&self.submitter, &other.submitter);
         self.entries == other.entries
-            && match own.account {
-                Some(_) => own.account == theirs.account && own.name == theirs.name,
-                None => own == theirs && self.path == other.path,
+            && match ours.account {
+                Some(_) => ours.account == theirs.account && ours.name == theirs.name,
+                None => ours == theirs && self.path == other.path,
             }
     }
 
@@ -114,12 +114,12 @@ impl Receipt {
             list.push(self);
             return list.len() - 1;
         };
-        let known = &mut list[index];
-        known.is_late |= self.is_late;
-        known.listed_as = known.listed_as.take().or(self.listed_as);
+        let existing = &mut list[index];
+        existing.is_late |= self.is_late;
+        existing.listed_as = existing.listed_as.take().or(self.listed_as);
         // A table's row has more details about the student than a folder name.
         if self.path.is_empty() {
-            known.submitter = self.submitter;
+            existing.submitter = self.submitter;
         }
         index
     }

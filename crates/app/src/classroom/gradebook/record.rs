@@ -52,12 +52,12 @@ pub(crate) struct SavedAssignment {
     pub(crate) title: String,
     /// See `exercise_key`.
     pub(crate) exercises: Vec<String>,
-    /// See `Homework::id`.
+    /// See `Assignment::id`.
     #[serde(default)]
     pub(crate) id: u32,
     #[serde(default)]
     pub(crate) withholds_solutions: bool,
-    /// See `Homework::has_points`.
+    /// See `Assignment::has_points`.
     #[serde(default)]
     pub(crate) has_points: bool,
     /// The entries that the gradebook had before their exercise was added to this assignment.
@@ -70,9 +70,9 @@ pub(crate) struct SavedAssignment {
 
 impl SavedAssignment {
     /// Its index in another state of its gradebook. One from before there were ids is known by its exercises.
-    pub(crate) fn position_in(&self, all: &[SavedAssignment]) -> Option<usize> {
-        let same = all.iter().position(|it| it.id == self.id && it.exercises == self.exercises);
-        same.or_else(|| all.iter().position(|it| it.id == self.id && it.id != 0))
+    pub(crate) fn position_in(&self, assignments: &[SavedAssignment]) -> Option<usize> {
+        let same = assignments.iter().position(|it| it.id == self.id && it.exercises == self.exercises);
+        same.or_else(|| assignments.iter().position(|it| it.id == self.id && it.id != 0))
     }
 
     /// What was handed out takes precedence over a draft, and two drafts keep the exercises of both.
@@ -133,14 +133,14 @@ pub(crate) enum InputError {
 
 impl GradebookEntry {
     pub(crate) fn new(attempt: &ExerciseAttempt) -> GradebookEntry {
-        let (hand, text) = (&attempt.hand_in, attempt.to_text());
-        let (name, exercise) = (hand.name.clone(), hand.exercise.clone());
+        let (handed_in, text) = (&attempt.hand_in, attempt.to_text());
+        let (name, exercise) = (handed_in.name.clone(), handed_in.exercise.clone());
         GradebookEntry {
             id: checksum(&text),
             name,
             exercise,
             text,
-            run: timed_run(hand),
+            run: timed_run(handed_in),
             score: None,
         }
     }
@@ -174,9 +174,9 @@ impl Gradebook {
     pub(crate) fn merge(&mut self, other: &Gradebook) {
         let ids: BTreeSet<u64> = self.entries.iter().map(|entry| entry.id).gather();
         self.entries.extend(other.entries.iter().filter(|it| !ids.contains(&it.id)).cloned());
-        let known = self.assignments.len();
+        let old_count = self.assignments.len();
         for assignment in &other.assignments {
-            match assignment.position_in(&self.assignments[..known]) {
+            match assignment.position_in(&self.assignments[..old_count]) {
                 Some(index) => self.assignments[index].merge(assignment),
                 None => self.assignments.push(assignment.clone()),
             }

@@ -31,8 +31,8 @@ impl Grader {
         let rank = |it: &&Upload| it.text.as_deref().ok().map(ClassRoster::known_headers);
         let options = RosterOptions { date: self.book.roster_options.date, ..Default::default() };
         self.roster_file = Some(match sheets.iter().rev().max_by_key(rank) {
-            Some(Upload { path, text: Err(why), .. }) => {
-                RosterFile::Unreadable(path.clone(), why.clone())
+            Some(Upload { path, text: Err(error), .. }) => {
+                RosterFile::Unreadable(path.clone(), error.clone())
             }
             Some(Upload { text: Ok(text), .. }) if is_too_large(text) => RosterFile::TooLarge,
             Some(Upload { path, text: Ok(text), modified })
@@ -54,12 +54,12 @@ impl Grader {
     /// Takes the roster from the files that were just added, and says whether it changed. A learning system's file
     /// replaces the present roster, but a plain list does not.
     pub(crate) fn adopt_roster(&mut self, uploads: &[Upload]) -> bool {
-        let is_free = self.book.roster.trim().is_empty();
+        let lacks_roster = self.book.roster.trim().is_empty();
         let rosters = self.report.items.iter_mut().filter_map(|(_, outcome)| {
             let InputOutcome::Roster { upload, is_used } = outcome else { return None };
             let text = uploads[*upload].text.as_ref().ok()?;
             let rank = ClassRoster::new(text, &RosterOptions::default()).system.rank();
-            (is_free || 0 < rank).then_some((rank, *upload, is_used))
+            (lacks_roster || 0 < rank).then_some((rank, *upload, is_used))
         });
         let Some((_, upload, is_used)) = rosters.rev().max_by_key(|it| it.0) else { return false };
         *is_used = true;
@@ -67,8 +67,8 @@ impl Grader {
         if text.as_ref() != Ok(&self.book.roster) {
             return self.load_roster(&uploads[upload..=upload]);
         }
-        let known = &mut self.book.roster_options.modified;
-        *known = known.or(*modified);
+        let saved_modified = &mut self.book.roster_options.modified;
+        *saved_modified = saved_modified.or(*modified);
         false
     }
 

@@ -54,16 +54,16 @@ impl Grader {
         let all = &self.book.assignments;
         let assignment = all.get(index).filter(|it| it.has_points && !self.has_own_work(index));
         let Some(assignment) = assignment else { return false };
-        let used: Vec<_> = (0..all.len()).filter(|it| self.has_own_work(*it)).collect();
+        let used_indexes: Vec<_> = (0..all.len()).filter(|it| self.has_own_work(*it)).collect();
         // Outside work is taken to be for an assignment that classmates have handed in, if there is one.
-        let is_meant = |entry: &GradebookEntry| {
+        let is_meant_for_it = |entry: &GradebookEntry| {
             self.scoring(entry) == Scoring::Outside
                 && self.includes_exercise(assignment, entry)
                 && !assignment.earlier_entries.contains(&entry.id)
-                && !used.iter().any(|it| self.includes_exercise(&all[*it], entry))
+                && !used_indexes.iter().any(|it| self.includes_exercise(&all[*it], entry))
         };
         let mut graded = self.book.entries.iter().filter(|it| self.score(it).is_some());
-        !graded.any(|it| self.decision(it, assignment.id) == Some(true) || is_meant(it))
+        !graded.any(|it| self.decision(it, assignment.id) == Some(true) || is_meant_for_it(it))
     }
 
     /// Whether nothing was handed in for this assignment, while undecided work on its exercises names an unknown one.
@@ -86,8 +86,8 @@ impl Grader {
 
     /// The teacher's decision on an entry for the assignment with this id: true if accepted, false if declined.
     pub(super) fn decision(&self, entry: &GradebookEntry, assignment: u32) -> Option<bool> {
-        let mut all = self.book.accepted.iter();
-        all.find(|it| (it.entry, it.assignment) == (entry.id, assignment)).map(|it| it.is_accepted)
+        let mut decisions = self.book.accepted.iter();
+        decisions.find(|it| (it.entry, it.assignment) == (entry.id, assignment)).map(|it| it.is_accepted)
     }
 
     pub(crate) fn is_accepted(&self, entry: &GradebookEntry) -> bool {
@@ -130,13 +130,13 @@ impl Grader {
     /// in none.
     pub(crate) fn scoring(&self, entry: &GradebookEntry) -> Scoring {
         let (all, origin) = (self.book.assignments.iter(), self.origin(entry));
-        let own = all.clone().find(|it| it.has_points && Some(it.id) == origin);
+        let origin_assignment = all.clone().find(|it| it.has_points && Some(it.id) == origin);
         let accepted = || all.clone().find(|it| self.decision(entry, it.id) == Some(true));
-        let listed = all.clone().filter(|it| self.includes_exercise(it, entry));
+        let with_exercise = all.clone().filter(|it| self.includes_exercise(it, entry));
         let applies = |it: &&SavedAssignment| !it.earlier_entries.contains(&entry.id);
-        match own
+        match origin_assignment
             .or_else(accepted)
-            .or_else(|| listed.filter(applies).min_by_key(|it| it.has_points))
+            .or_else(|| with_exercise.filter(applies).min_by_key(|it| it.has_points))
         {
             Some(assignment) => self.scoring_in(assignment, entry),
             None if self.unknown_origin(entry).is_some() => {
@@ -167,7 +167,7 @@ impl Grader {
     /// The result of each readable row of [`Grader::results_of`].
     pub(crate) fn row_scores(&self, exercise: &Lesson) -> Vec<CountedEntry<'_>> {
         let entries = self.book.entries.iter();
-        let own = entries.filter(|it| self.column(&it.exercise) == exercise.digest);
-        own.map(|it| self.counted(it, None)).collect()
+        let for_exercise = entries.filter(|it| self.column(&it.exercise) == exercise.digest);
+        for_exercise.map(|it| self.counted(it, None)).collect()
     }
 }

@@ -78,40 +78,40 @@ impl MatchedReceipt<'_> {
 
 pub(super) fn find_senders<'a>(
     directory: &Directory,
-    all: &'a [ResolvedReceipt<'a>],
+    resolved: &'a [ResolvedReceipt<'a>],
 ) -> Vec<MatchedReceipt<'a>> {
-    let mut in_place: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
-    let mut in_account: BTreeMap<Option<Account>, BTreeSet<String>> = BTreeMap::new();
-    let mut numbered = BTreeSet::new();
-    for received in all {
-        let (who, typed) = (&received.receipt.submitter, student_key(received.typed_name()));
+    let mut names_by_path: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
+    let mut names_by_account: BTreeMap<Option<Account>, BTreeSet<String>> = BTreeMap::new();
+    let mut numbered_scopes = BTreeSet::new();
+    for received in resolved {
+        let (submitted_by, typed) = (&received.receipt.submitter, student_key(received.typed_name()));
         for (path, _) in received.path_components() {
-            in_place.entry(path).or_default().insert(typed.clone());
+            names_by_path.entry(path).or_default().insert(typed.clone());
         }
-        in_account.entry(who.account).or_default().insert(typed);
-        if directory.by_account(who).is_some() {
-            numbered.extend(received.scopes());
+        names_by_account.entry(submitted_by.account).or_default().insert(typed);
+        if directory.by_account(submitted_by).is_some() {
+            numbered_scopes.extend(received.scopes());
         }
     }
     let find = |received: &'a ResolvedReceipt<'a>| {
-        let who = &received.receipt.submitter;
+        let submitted_by = &received.receipt.submitter;
         let is_real = |account: &Account| {
             matches!(account, Account::Participant(_))
-                || in_account[&who.account].len() <= MAX_NAMES_PER_ACCOUNT
-                || directory.locate(who).is_some()
+                || names_by_account[&submitted_by.account].len() <= MAX_NAMES_PER_ACCOUNT
+                || directory.locate(submitted_by).is_some()
         };
-        match who.account.filter(is_real) {
+        match submitted_by.account.filter(is_real) {
             Some(account) => {
-                let is_numbered = received.scopes().any(|it| numbered.contains(&it));
+                let is_numbered = received.scopes().any(|it| numbered_scopes.contains(&it));
                 from_account(directory, received, account, is_numbered)
             }
             // Ignore the name of a chat export or a folder that holds the work of several students.
-            None => without_account(directory, received, &|path| in_place[path].len() == 1),
+            None => without_account(directory, received, &|path| names_by_path[path].len() == 1),
         }
     };
-    let mut sent: Vec<MatchedReceipt<'a>> = all.iter().map(find).collect();
-    separate_accounts(&mut sent, !directory.students.is_empty());
-    without_repeats(sent, !directory.students.is_empty())
+    let mut matched: Vec<MatchedReceipt<'a>> = resolved.iter().map(find).collect();
+    separate_accounts(&mut matched, !directory.students.is_empty());
+    without_repeats(matched, !directory.students.is_empty())
 }
 
 /// With `is_numbered`, the roster has the numbers of this assignment, so a submitter with another number is not on it.
@@ -121,19 +121,19 @@ fn from_account<'a>(
     account: Account,
     is_numbered: bool,
 ) -> MatchedReceipt<'a> {
-    let (Receipt { submitter: who, listed_as, .. }, typed) =
+    let (Receipt { submitter: submitted_by, listed_as, .. }, typed) =
         (received.receipt, received.typed_name());
-    let earlier = listed_as.as_ref().map(|it| directory.locate(it));
+    let earlier_row = listed_as.as_ref().map(|it| directory.locate(it));
     let has_accounts = directory.has_accounts_like(account);
-    let (row, basis) = match (directory.by_identifier(who), directory.by_account(who), earlier) {
+    let (row, basis) = match (directory.by_identifier(submitted_by), directory.by_account(submitted_by), earlier_row) {
         (Some(row), ..) => (Some(row), Basis::Number),
         (_, Some(row), Some(Some(other))) if row != other => (None, Basis::Number),
         (_, Some(row), _) => (Some(row), Basis::Number),
         (_, None, Some(row)) => (row, Basis::Name),
         _ if has_accounts && is_numbered => (None, Basis::Number),
-        _ => match directory.by_name(who) {
+        _ => match directory.by_name(submitted_by) {
             None if !has_accounts => {
-                let named = directory.roster.index().named(&who.name);
+                let named = directory.roster.index().named(&submitted_by.name);
                 let fits = |row: &usize| named.is_empty() || named.contains(row);
                 (directory.roster.find(typed).filter(fits), Basis::TypedName)
             }
@@ -141,11 +141,11 @@ fn from_account<'a>(
         },
     };
     // Canvas writes a name without spaces and capitals.
-    let is_better = matches!(account, Account::Canvas(_)) && is_same_name(typed, &who.name);
-    let label = if is_better || who.name.is_empty() { typed } else { &who.name }.to_owned();
+    let prefers_typed = matches!(account, Account::Canvas(_)) && is_same_name(typed, &submitted_by.name);
+    let label = if prefers_typed || submitted_by.name.is_empty() { typed } else { &submitted_by.name }.to_owned();
     MatchedReceipt {
         received,
-        sender: Sender::Account(account, student_key(&who.name)),
+        sender: Sender::Account(account, student_key(&submitted_by.name)),
         row,
         label,
         basis,
@@ -165,8 +165,8 @@ fn without_account<'a>(
     let (row, basis) = match in_row.or_else(|| in_path.find(|rows| !rows.is_empty())) {
         Some(rows) => {
             let is_namesake = |row: &usize| directory.students[*row].namesake.is_some();
-            let among = by_typed.filter(|row| rows.contains(row) && rows.iter().all(is_namesake));
-            (single_student(&rows).or(among), Basis::Name)
+            let typed_namesake = by_typed.filter(|row| rows.contains(row) && rows.iter().all(is_namesake));
+            (single_student(&rows).or(typed_namesake), Basis::Name)
         }
         None => (by_typed, Basis::TypedName),
     };
@@ -188,27 +188,27 @@ fn without_account<'a>(
 
 /// Two accounts in one assignment are two students: they share neither a row of the roster nor a label.
 fn separate_accounts(all: &mut [MatchedReceipt<'_>], has_roster: bool) {
-    let student = |sent: &MatchedReceipt<'_>| {
-        let is_canvas = matches!(sent.account(), Some(Account::Canvas(_)));
-        (is_canvas, sent.row.ok_or_else(|| student_key(&sent.label)))
+    let student_of = |matched: &MatchedReceipt<'_>| {
+        let is_canvas = matches!(matched.account(), Some(Account::Canvas(_)));
+        (is_canvas, matched.row.ok_or_else(|| student_key(&matched.label)))
     };
     let mut claims: BTreeMap<_, Vec<(Account, Basis)>> = BTreeMap::new();
-    for sent in all.iter() {
-        for scope in sent.received.scopes() {
-            let claim = sent.account().map(|account| (account, sent.basis));
-            claims.entry((scope, student(sent))).or_default().extend(claim);
+    for matched in all.iter() {
+        for scope in matched.received.scopes() {
+            let claim = matched.account().map(|account| (account, matched.basis));
+            claims.entry((scope, student_of(matched))).or_default().extend(claim);
         }
     }
-    for sent in all {
-        let (Some(account), receipt) = (sent.account(), sent.received.receipt) else { continue };
-        let is_contested = (sent.received.scopes())
-            .flat_map(|scope| &claims[&(scope, student(sent))])
-            .any(|(other, basis)| *other != account && *basis <= sent.basis);
-        if is_contested && sent.basis != Basis::Number && receipt.listed_as.is_none() {
-            sent.row = None;
+    for matched in all {
+        let (Some(account), receipt) = (matched.account(), matched.received.receipt) else { continue };
+        let is_contested = (matched.received.scopes())
+            .flat_map(|scope| &claims[&(scope, student_of(matched))])
+            .any(|(other, basis)| *other != account && *basis <= matched.basis);
+        if is_contested && matched.basis != Basis::Number && receipt.listed_as.is_none() {
+            matched.row = None;
         }
         if is_contested || has_roster || receipt.submitter.name.is_empty() {
-            sent.label += &format!(" ({})", account.number());
+            matched.label += &format!(" ({})", account.number());
         }
     }
 }

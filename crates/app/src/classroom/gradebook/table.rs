@@ -69,7 +69,7 @@ impl StudentScores<'_> {
     pub(crate) fn exact_mean(&self, columns: &[usize]) -> Option<f64> {
         let graded = |column: usize| self.best[column]?.exact_percent();
         exact_mean(
-            columns.iter().map(|it| self.overrides[*it].map(|own| own as f64).or(graded(*it))),
+            columns.iter().map(|it| self.overrides[*it].map(|adjusted| adjusted as f64).or(graded(*it))),
         )
     }
 }
@@ -182,23 +182,23 @@ impl Grader {
             return self.selected_digests.iter().map(String::as_str).collect();
         }
         let handed_in = || self.book.entries.iter().map(|entry| self.column(&entry.exercise));
-        let (mut used, mut drawn) = (BTreeSet::new(), BTreeSet::new());
+        let (mut loose_digests, mut used_assignments) = (BTreeSet::new(), BTreeSet::new());
         for entry in &self.book.entries {
             match self
                 .origin(entry)
                 .filter(|id| self.book.assignments.iter().any(|it| it.id == *id))
             {
-                Some(id) => drawn.insert(id),
-                None => used.insert(self.column(&entry.exercise)),
+                Some(id) => used_assignments.insert(id),
+                None => loose_digests.insert(self.column(&entry.exercise)),
             };
         }
         let assigned = self.book.assignments.iter().enumerate();
         let assigned = assigned.filter(|it| !self.is_unused(it.0)).flat_map(|(_, assignment)| {
             let known = assignment.exercises.iter().filter_map(|key| self.catalog.find(key));
             let digests: Vec<&str> = known.map(|exercise| exercise.digest.as_str()).collect();
-            let with_hand_ins = digests.iter().filter(|digest| used.remove(**digest)).count();
+            let with_hand_ins = digests.iter().filter(|digest| loose_digests.remove(**digest)).count();
             let is_used =
-                assignment.has_points || 0 < with_hand_ins || drawn.contains(&assignment.id);
+                assignment.has_points || 0 < with_hand_ins || used_assignments.contains(&assignment.id);
             if is_used { digests } else { Vec::new() }
         });
         let mut seen = BTreeSet::new();

@@ -64,9 +64,9 @@ impl Grader {
                 .find(|it| it.account.is_some());
             let rows = match &submitter {
                 _ if directory.students.is_empty() => Vec::new(),
-                Some(who) => directory
-                    .locate(who)
-                    .map_or_else(|| directory.roster.index().named(&who.name), |row| vec![row]),
+                Some(identity) => directory
+                    .locate(identity)
+                    .map_or_else(|| directory.roster.index().named(&identity.name), |row| vec![row]),
                 None => directory.in_file_name(source, ""),
             };
             UnreadInput { source, error, rows, has_account: submitter.is_some() }
@@ -98,7 +98,7 @@ impl Grader {
     ) -> Vec<Option<UnknownScore>> {
         let (roster, owners, unread) = (self.roster(), self.owners(), self.unread_inputs());
         let reason = |(row, student): (usize, &StudentScores<'_>)| {
-            let own: Vec<_> = unread.iter().filter(|it| it.rows.contains(&row)).collect();
+            let student_inputs: Vec<_> = unread.iter().filter(|it| it.rows.contains(&row)).collect();
             let has_work = columns.iter().any(|it| !student.entries[*it].is_empty())
                 || self.has_withheld_work(&owners, table, columns, row);
             let is_decided = columns.iter().any(|it| student.overrides[*it].is_some())
@@ -112,13 +112,13 @@ impl Grader {
                 let entries = || columns.iter().flat_map(|it| &student.entries[*it]);
                 let is_resent = receipts
                     .filter(|it| it.submitter.account.is_none())
-                    .filter(|it| !own.iter().any(|input| input.is_line_of(&it.path)))
+                    .filter(|it| !student_inputs.iter().any(|input| input.is_line_of(&it.path)))
                     .any(|it| entries().any(|entry| it.entries.contains(&entry.id)));
-                self.is_incomplete(student, columns, &own, is_resent)
+                self.is_incomplete(student, columns, &student_inputs, is_resent)
                     .then_some(UnknownScore::Incomplete)
             } else {
                 match roster.has_submitted(row) {
-                    _ if !own.is_empty() => Some(UnknownScore::Unread),
+                    _ if !student_inputs.is_empty() => Some(UnknownScore::Unread),
                     Some(has_submitted) => has_submitted.then_some(UnknownScore::Unread),
                     None => Some(UnknownScore::NoHandIn),
                 }
@@ -135,8 +135,8 @@ impl Grader {
         columns: &[usize],
         row: usize,
     ) -> bool {
-        let own = owners.questions.iter().filter(|it| it.submitters.contains(&row));
-        own.flat_map(|it| &it.exercises)
+        let row_questions = owners.questions.iter().filter(|it| it.submitters.contains(&row));
+        row_questions.flat_map(|it| &it.exercises)
             .filter_map(|it| table.position(self.column(it)))
             .any(|it| columns.contains(&it))
     }
@@ -150,15 +150,15 @@ impl Grader {
         unread: &[&UnreadInput<'_>],
         is_resent: bool,
     ) -> bool {
-        let mut open = columns.iter().filter(|it| student.scores[**it] != Some(100));
+        let mut imperfect_columns = columns.iter().filter(|it| student.scores[**it] != Some(100));
         let has_gap = columns.iter().any(|it| student.entries[*it].is_empty());
-        let may_add = |it: &&UnreadInput<'_>| {
+        let may_add_score = |it: &&UnreadInput<'_>| {
             let is_link = matches!(it.error, InputError::HandIn(_));
             it.may_hold_work()
                 && if is_resent { has_gap && !it.has_account } else { has_gap || is_link }
         };
-        unread.iter().any(may_add)
-            || open.any(|column| {
+        unread.iter().any(may_add_score)
+            || imperfect_columns.any(|column| {
                 let score = student.best[*column].and_then(|it| self.score(it.entry));
                 score.is_some_and(|it| it.parts.is_err() || it.has_omitted_part)
             })

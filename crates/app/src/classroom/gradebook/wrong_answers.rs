@@ -29,9 +29,9 @@ impl Grader {
         let exercises = self.book.entries.iter().filter_map(|it| self.exercise(&it.exercise));
         let chosen =
             exercises.filter(|it| seen.insert(&it.digest) && self.is_in(assignment, &it.digest));
-        let mut all: Vec<_> = chosen.flat_map(|it| self.mistakes_in(it)).collect();
-        all.arrange_by(|it| usize::MAX - it.students.len());
-        all
+        let mut mistakes: Vec<_> = chosen.flat_map(|it| self.mistakes_in(it)).collect();
+        mistakes.arrange_by(|it| usize::MAX - it.students.len());
+        mistakes
     }
 
     /// Whether an exercise belongs to the assignment with this index. Without one, every exercise does.
@@ -87,7 +87,7 @@ fn group_key(mistake: &StudentMistake, is_individual: bool) -> MistakeKind {
             let text = match &mistake.normalized {
                 // In an individual exercise each student has a different right answer, so ignore the text.
                 _ if is_individual => String::new(),
-                Some(named) => named.clone(),
+                Some(canonical) => canonical.clone(),
                 None => crate::formats::normalized_answer(text),
             };
             MistakeKind::Answer(AnswerValue::Typed(*question, text))

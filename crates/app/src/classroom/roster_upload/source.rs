@@ -21,8 +21,8 @@ pub(super) fn sources(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Ve
     let mut all = vec![ExportSource { source: ScoreSource::Average, title, columns }];
     for (index, title) in assignment_titles(lang, grader).into_iter().enumerate() {
         let assignment = &grader.book.assignments[index];
-        let known = assignment.exercises.iter().filter(|key| grader.is_scored(key));
-        let columns = known.filter_map(|key| {
+        let scored = assignment.exercises.iter().filter(|key| grader.is_scored(key));
+        let columns = scored.filter_map(|key| {
             let column = table.position(grader.column(key));
             // An exercise that the teacher removed has no column and does not count.
             (column.is_some() || grader.catalog.find(key).is_some()).then_some(column)
@@ -71,7 +71,7 @@ pub(super) fn default_source<'a>(
     let guess = if let [only] = assignments[..] { only } else { average };
     // A worksheet's participant numbers distinguish its hand-ins from those of other weeks.
     let submitted = grader.worksheet_entries();
-    let students = |has_column: &dyn Fn(&usize) -> bool| {
+    let count_students = |has_column: &dyn Fn(&usize) -> bool| {
         let rows = table.students.iter().filter(|row| {
             let columns = average.columns.iter().filter(|it| has_column(it));
             let mut entries = columns.flat_map(|it| &row.entries[*it]);
@@ -81,10 +81,10 @@ pub(super) fn default_source<'a>(
     };
     // Tolerate a few students who handed in the wrong exercise.
     let fits = |source: &&ExportSource| {
-        2 * students(&|it| !source.columns.contains(it))
-            < students(&|it| source.columns.contains(it))
+        2 * count_students(&|it| !source.columns.contains(it))
+            < count_students(&|it| source.columns.contains(it))
     };
-    let is_submitted = |column: &usize| 0 < students(&|it| it == column);
+    let is_submitted = |column: &usize| 0 < count_students(&|it| it == column);
     let mut found: Vec<_> = match (assignments.len(), &submitted) {
         (0, None) => vec![average],
         (0, Some(_)) if average.columns.iter().all(is_submitted) => vec![average],

@@ -23,14 +23,14 @@ pub(super) fn plan(
     let chapters = course.chapters.iter().map(|chapter| {
         let start = end;
         end += chapter.minutes;
-        let marked = |(index, it)| {
+        let plan_screen = |(index, it)| {
             let mut screen = screen(lang, course, it, lessons)?;
             if chapter.optional.contains(&index) {
                 screen.title = text(lang, "classes-optional", &[("title", screen.title.into())]);
             }
             Some(screen)
         };
-        let mut screens: Vec<_> = chapter.screens.iter().enumerate().filter_map(marked).collect();
+        let mut screens: Vec<_> = chapter.screens.iter().enumerate().filter_map(plan_screen).collect();
         // A challenge is often solved together after the students' turn.
         for index in (1..screens.len()).rev() {
             if screens[index].paragraphs == screens[index - 1].paragraphs {
@@ -64,15 +64,15 @@ pub(super) fn plan(
     }
 }
 
-/// The title and summary of a class that may use these `own` exercises, or what is wrong with its file.
+/// The title and summary of a class that may use the teacher's `exercises`, or what is wrong with its file.
 pub fn check_class(
     lang: Lang,
     file: &str,
     library: &LessonLibrary,
-    own: &[Lesson],
+    exercises: &[Lesson],
 ) -> Result<String, LessonError> {
     let course =
-        Course::parse_class(file, &own.iter().chain(&library.lessons).collect::<Vec<_>>())?;
+        Course::parse_class(file, &exercises.iter().chain(&library.lessons).collect::<Vec<_>>())?;
     Ok(format!("{} · {}", course.title.replace(char::is_control, " "), summary(lang, &course)))
 }
 

@@ -29,13 +29,13 @@ pub(crate) fn draw(session: &Session) -> Option<ClassesView> {
 
 #[inline(never)]
 fn tab(session: &Session) -> ClassesView {
-    let (lang, class, classroom) = (session.page.lang, &session.lessons, &session.classroom);
-    if class.library().is_empty() {
-        let status = word(lang, if class.has_load_failed { "map-failed" } else { "map-loading" });
+    let (lang, lesson_state, classroom) = (session.page.lang, &session.lessons, &session.classroom);
+    if lesson_state.library().is_empty() {
+        let status = word(lang, if lesson_state.has_load_failed { "map-failed" } else { "map-loading" });
         return ClassesView::List(Box::new(ClassList { status, ..list(session, Vec::new()) }));
     }
     let (state, own) = (&classroom.state.classes, own_exercises(classroom));
-    let lessons: Vec<&Lesson> = own.iter().chain(class.library()).collect();
+    let lessons: Vec<&Lesson> = own.iter().chain(lesson_state.library()).collect();
     if let Some(edited) =
         state.editor.as_ref().and_then(|(id, _)| classroom.teacher_storage.class(id))
     {
@@ -49,15 +49,15 @@ fn tab(session: &Session) -> ClassesView {
     }
     if let Some(id) = &state.plan
         && let Some(Ok(course)) =
-            file(class, classroom, id).map(|it| Course::parse_class(it, &lessons))
+            file(lesson_state, classroom, id).map(|it| Course::parse_class(it, &lessons))
     {
         let buttons =
             vec![present(lang, id), button(lang, "classes-back", ClassesMessage::Plan(None))];
         return ClassesView::Plan(Box::new(plan(lang, &course, &lessons, buttons)));
     }
-    let read = |id: &str, text: &str, is_own| {
+    let make_card = |id: &str, text: &str, is_own| {
         let mut card = card(lang, id, text, &Course::parse_class(text, &lessons), is_own);
-        let last = class.last_presentation.as_ref().filter(|it| !it.is_finished);
+        let last = lesson_state.last_presentation.as_ref().filter(|it| !it.is_finished);
         if card.summary.is_ok() && last.is_some_and(|it| it.source == Source::Class(id.into())) {
             let resume = Message::Presentation(PresentationMessage::Resume);
             card.buttons.insert(0, Button::new(word(lang, "present-resume-class"), resume));
@@ -65,10 +65,10 @@ fn tab(session: &Session) -> ClassesView {
         card
     };
     let mut built_in: Vec<_> =
-        class.course_files.iter().map(|(id, text)| read(id, text, false)).collect();
+        lesson_state.course_files.iter().map(|(id, text)| make_card(id, text, false)).collect();
     // The classes' titles are numbered.
-    built_in.arrange_by(|card| (card.title == class.course.title, card.title.clone()));
-    let own = classroom.teacher_storage.classes.iter().map(|it| read(&it.id, &it.text, true));
+    built_in.arrange_by(|card| (card.title == lesson_state.course.title, card.title.clone()));
+    let own = classroom.teacher_storage.classes.iter().map(|it| make_card(&it.id, &it.text, true));
     ClassesView::List(Box::new(list(session, own.chain(built_in).collect())))
 }
 
@@ -138,10 +138,10 @@ fn card(
 
 fn editor(lang: Lang, id: &str, file: &str, search: &str, lessons: &[&Lesson]) -> ClassEditor {
     let edit = |label, msg| button(lang, label, ClassesMessage::Editor(id.into(), msg));
-    let wanted = search.to_lowercase();
+    let query = search.to_lowercase();
     let matches = |(name, description): &(String, String)| {
-        let all = format!("{name} {description}").to_lowercase();
-        wanted.split_whitespace().all(|word| all.contains(word))
+        let haystack = format!("{name} {description}").to_lowercase();
+        query.split_whitespace().all(|word| haystack.contains(word))
     };
     let names: Vec<_> = lessons.iter().flat_map(|it| names(lang, it)).filter(matches).collect();
     let limits = [

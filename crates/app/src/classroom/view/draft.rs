@@ -19,31 +19,31 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     }
     let (lang, draft) = (session.page.lang, session.exercise_draft.as_ref()?);
     let statuses = session.draft_check_statuses();
-    let known =
-        |which: fn(&CheckStatus) -> bool| statuses.iter().all(which) && !statuses.is_empty();
+    let all_checks =
+        |predicate: fn(&CheckStatus) -> bool| statuses.iter().all(predicate) && !statuses.is_empty();
     let goals = draft.checks.iter().zip(&statuses).filter(|(check, _)| !check.is_invariant);
-    let open = goals.clone().any(|(_, status)| matches!(status, CheckStatus::Evaluated(false, _)));
-    let kept = draft.checks.iter().zip(&statuses).filter(|(check, _)| check.is_invariant);
-    let kept = kept.clone().all(|(_, status)| matches!(status, CheckStatus::Evaluated(true, _)));
-    let solved = known(|status| matches!(status, CheckStatus::Evaluated(_, Some(true))));
-    let is_unread = statuses.iter().any(|status| matches!(status, CheckStatus::Invalid(_)));
-    let begins = match (goals.count(), open, kept) {
-        _ if is_unread => "author-unread",
+    let has_open_goal = goals.clone().any(|(_, status)| matches!(status, CheckStatus::Evaluated(false, _)));
+    let rules_hold = draft.checks.iter().zip(&statuses).filter(|(check, _)| check.is_invariant);
+    let rules_hold = rules_hold.clone().all(|(_, status)| matches!(status, CheckStatus::Evaluated(true, _)));
+    let is_solved = all_checks(|status| matches!(status, CheckStatus::Evaluated(_, Some(true))));
+    let has_invalid = statuses.iter().any(|status| matches!(status, CheckStatus::Invalid(_)));
+    let start_id = match (goals.count(), has_open_goal, rules_hold) {
+        _ if has_invalid => "author-unread",
         (0, ..) => "author-no-goal",
         (_, false, _) => "author-true-already",
         (_, _, false) => "author-broken-already",
         _ => "author-false-good",
     };
-    let ends = match (solved, open && session.has_only_waited()) {
+    let end_id = match (is_solved, has_open_goal && session.has_only_waited()) {
         (false, _) => "author-solve-it",
         (true, true) => "author-by-itself",
         (true, false) => "author-own-run",
     };
-    let ends_well = open && ends == "author-own-run";
-    let says = |check: &DraftCheck, status: &CheckStatus| match status {
+    let ends_well = has_open_goal && end_id == "author-own-run";
+    let status_text = |check: &DraftCheck, status: &CheckStatus| match status {
         CheckStatus::Invalid(error) => {
-            let all: Vec<String> = TABLE.iter().map(CheckFunction::usage).collect();
-            let help = text(lang, "author-help", &[("all", all.join(", ").into())]);
+            let usages: Vec<String> = TABLE.iter().map(CheckFunction::usage).collect();
+            let help = text(lang, "author-help", &[("all", usages.join(", ").into())]);
             let wrong = text(lang, "author-wrong", &[("why", error.reason(lang).into())]);
             if check.condition.trim().is_empty() { help } else { format!("{wrong}\n{help}") }
         }
@@ -57,15 +57,15 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
             .checks
             .iter()
             .zip(&statuses)
-            .map(|(own, status)| (own.clone(), says(own, status)))
+            .map(|(draft_check, status)| (draft_check.clone(), status_text(draft_check, status)))
             .collect(),
         start_text: start_text(lang, session, draft),
         suggestions: suggested_checks(session, draft),
         validations: vec![
-            (begins == "author-false-good", word(lang, begins)),
-            (ends_well, word(lang, ends)),
+            (start_id == "author-false-good", word(lang, start_id)),
+            (ends_well, word(lang, end_id)),
         ],
-        can_hand_out: begins == "author-false-good" && draft.error().is_none(),
+        can_hand_out: start_id == "author-false-good" && draft.error().is_none(),
     })
 }
 
@@ -94,42 +94,42 @@ fn start_text(lang: Lang, session: &Session, draft: &ExerciseDraft) -> String {
 /// Suggests checks for the starting moment: conditions that are false there as goals, and some standard rules.
 fn suggested_checks(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck> {
     let (Some(run), lang) = (&session.run, session.page.lang) else { return Vec::new() };
-    let mut all = vec![
+    let mut candidates = vec![
         check(lang, "author-all-served", "state == ok", &[]),
         check(lang, "author-no-open", "open_slots == 0", &[]),
     ];
     let names = names(run, session);
-    all.extend(key_checks(lang, run, draft));
-    all.extend(host_checks(lang, run, &names));
+    candidates.extend(key_checks(lang, run, draft));
+    candidates.extend(host_checks(lang, run, &names));
     for name in &names {
         let args = [("who", Arg::from(name.as_str()))];
-        let mut one = |id: &str, ask: String| all.push(check(lang, id, &ask, &args));
-        one("author-is-master", format!("role(\"{name}\") == master"));
-        one("author-is-replica", format!("role(\"{name}\") == replica"));
-        one("author-has-replica", format!("replicas(\"{name}\") > 0"));
-        one("author-no-slots", format!("slots(\"{name}\") == 0"));
-        one("author-has-key", format!("keys(\"{name}\") > 0"));
+        let mut add = |id: &str, expression: String| candidates.push(check(lang, id, &expression, &args));
+        add("author-is-master", format!("role(\"{name}\") == master"));
+        add("author-is-replica", format!("role(\"{name}\") == replica"));
+        add("author-has-replica", format!("replicas(\"{name}\") > 0"));
+        add("author-no-slots", format!("slots(\"{name}\") == 0"));
+        add("author-has-key", format!("keys(\"{name}\") > 0"));
     }
-    let stay = |id, ask: &str| DraftCheck { is_invariant: true, ..check(lang, id, ask, &[]) };
+    let rule = |id, expression: &str| DraftCheck { is_invariant: true, ..check(lang, id, expression, &[]) };
     let rules = [
-        stay("author-no-takeover", "not used TAKEOVER"),
-        stay("author-no-loss", "lost_writes == 0"),
-        stay("author-no-clusterdown", "never CLUSTERDOWN"),
+        rule("author-no-takeover", "not used TAKEOVER"),
+        rule("author-no-loss", "lost_writes == 0"),
+        rule("author-no-clusterdown", "never CLUSTERDOWN"),
     ];
     let is_new =
-        |own: &DraftCheck| draft.checks.iter().all(|known| known.condition != own.condition);
-    let is_false = |own: &DraftCheck| {
+        |suggested: &DraftCheck| draft.checks.iter().all(|existing| existing.condition != suggested.condition);
+    let is_false = |suggested: &DraftCheck| {
         matches!(
-            session.draft_check_status(draft, &own.condition),
+            session.draft_check_status(draft, &suggested.condition),
             CheckStatus::Evaluated(false, _)
         )
     };
     // List these first, because most exercises are about repairing a failure.
-    let back = names.iter().map(|name| {
-        let ask = format!("role(\"{name}\") != gone");
-        check(lang, "author-is-back", &ask, &[("who", name.as_str().into())])
+    let recovery_checks = names.iter().map(|name| {
+        let expression = format!("role(\"{name}\") != gone");
+        check(lang, "author-is-back", &expression, &[("who", name.as_str().into())])
     });
-    back.chain(all).filter(is_false).chain(rules).filter(is_new).collect()
+    recovery_checks.chain(candidates).filter(is_false).chain(rules).filter(is_new).collect()
 }
 
 /// Checks on the keys that the instructions name, and on those that the cluster has at the cursor.
@@ -151,9 +151,9 @@ fn key_checks(lang: Lang, run: &Run, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         checks.push(check(lang, "author-key-exists", &format!("has({master}, \"{key}\")"), &args));
         checks.push(check(lang, "author-key-served", &format!("serves(\"{key}\")"), &args));
         if let Some(owner) = run.world().availability().of(Slot::of(key.as_bytes())).owner {
-            let who = run.name_of(owner);
-            let args = [("key", key.into()), ("who", who.as_str().into())];
-            checks.push(check(lang, "author-key-on", &format!("{master} == \"{who}\""), &args));
+            let owner_name = run.name_of(owner);
+            let args = [("key", key.into()), ("who", owner_name.as_str().into())];
+            checks.push(check(lang, "author-key-on", &format!("{master} == \"{owner_name}\""), &args));
         }
     }
     checks.push(check(lang, "author-keys-together", "keys_together >= 3", &[]));
@@ -193,17 +193,17 @@ fn host_checks(lang: Lang, run: &Run, names: &[String]) -> Vec<DraftCheck> {
         .chain(has_zones.then_some(("author-other-zone", "zone")));
     for (id, place) in places {
         checks.extend(names.iter().map(|name| {
-            let ask = format!(
+            let expression = format!(
                 r#"role("{name}") == replica and {place}("{name}") != {place}(follows("{name}"))"#
             );
-            check(lang, id, &ask, &[("who", name.as_str().into())])
+            check(lang, id, &expression, &[("who", name.as_str().into())])
         }));
     }
     checks
 }
 
-fn check(lang: Lang, id: &str, ask: &str, args: &[(&'static str, Arg)]) -> DraftCheck {
-    DraftCheck { description: text(lang, id, args), condition: ask.to_owned(), is_invariant: false }
+fn check(lang: Lang, id: &str, expression: &str, args: &[(&'static str, Arg)]) -> DraftCheck {
+    DraftCheck { description: text(lang, id, args), condition: expression.to_owned(), is_invariant: false }
 }
 
 /// The servers to suggest checks for: all if there are few, otherwise the selected one or the first few.
@@ -212,7 +212,7 @@ fn names(run: &Run, session: &Session) -> Vec<String> {
     const FEW: usize = 6;
     let all = run.shown_servers().iter().copied();
     let chosen = session.controls.selected.filter(|_| FEW < run.shown_servers().len());
-    all.filter(|ix| chosen.is_none_or(|own| own == *ix))
+    all.filter(|ix| chosen.is_none_or(|selected_ix| selected_ix == *ix))
         .take(FEW)
         .map(|ix| run.name_of(ix))
         .collect()

@@ -52,10 +52,10 @@ fn report(session: &Session) -> FeedbackReport {
             ..FeedbackReport::default()
         };
     }
-    let all = &state.report.exercises;
-    let is_pending = all.iter().any(|it| it.score().is_none() && it.work.is_some());
+    let results = &state.report.exercises;
+    let is_pending = results.iter().any(|it| it.score().is_none() && it.work.is_some());
     // The upload file has the same two decimals.
-    let average = exact_mean(all.iter().map(ExerciseResult::exact_score)).unwrap_or(0.0);
+    let average = exact_mean(results.iter().map(ExerciseResult::exact_score)).unwrap_or(0.0);
     let average = (rounded(100.0 * average) / 100.0).to_string();
     FeedbackReport {
         title: text(lang, "feedback-title", &[("name", state.report.name.as_str().into())]),
@@ -65,7 +65,7 @@ fn report(session: &Session) -> FeedbackReport {
             text(lang, "feedback-total", &[("score", average.into())])
         },
         comment: state.report.comment.clone(),
-        exercises: (0..all.len()).map(|index| exercise(session, index)).collect(),
+        exercises: (0..results.len()).map(|index| exercise(session, index)).collect(),
         editor: editor(session),
     }
 }
@@ -78,15 +78,15 @@ fn editor(session: &Session) -> Option<FeedbackEditor> {
         grader.table_for(state.assignment(grader)),
     );
     let (row, count) = (state.row(&table)?, table.students.len());
-    let obstacle = link_export_error(
+    let export_error = link_export_error(
         lang,
         grader,
         &table,
         &columns_of(grader, &table, state.assignment(grader)),
     );
-    let link = obstacle.is_none().then(|| site + &state.report.clone().into_link());
+    let link = export_error.is_none().then(|| site + &state.report.clone().into_link());
     let notes = [
-        obstacle.or_else(|| Some(word(lang, "feedback-link-note"))),
+        export_error.or_else(|| Some(word(lang, "feedback-link-note"))),
         link.as_ref().and_then(|link| length_warning(lang, link)),
         links::host_warning(&session.page),
         session.storage.has_unsaved().then(|| word(lang, "gradebook-not-saved")),
@@ -217,11 +217,11 @@ fn task(
 
 fn first_mistake(lang: Lang, work: &ReviewedWork, mistake: &StudentMistake) -> String {
     let StudentMistake { part, at, ref kind, .. } = *mistake;
-    let mut what = work.wording.mistake(lang, part, kind);
+    let mut description = work.wording.mistake(lang, part, kind);
     if let MistakeKind::Answer(answer) = kind
         && let Some((question, _)) = work.wording.answer(part, answer)
     {
-        what = format!("{question} {}", answered(lang, what));
+        description = format!("{question} {}", answered(lang, description));
     }
     let id = if matches!(kind, MistakeKind::UnmetGoal(_)) {
         "feedback-at-end"
@@ -229,7 +229,7 @@ fn first_mistake(lang: Lang, work: &ReviewedWork, mistake: &StudentMistake) -> S
         "feedback-first-mistake"
     };
     let time = moment(lang, Time::default(), Time::default().plus_micros(at));
-    text(lang, id, &[("time", time.into()), ("what", what.into())])
+    text(lang, id, &[("time", time.into()), ("what", description.into())])
 }
 
 #[inline(never)]

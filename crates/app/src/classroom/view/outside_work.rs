@@ -69,7 +69,7 @@ pub(crate) fn prompts(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Ve
 fn prompt(lang: Lang, grader: &Grader, work: &OutsideWork<'_>) -> Prompt {
     let owners = grader.owners();
     let labels: Vec<String> = work.rows.iter().map(|it| owners.label(*it)).collect();
-    let who = names(labels.iter().map(String::as_str), labels.len());
+    let student_names = names(labels.iter().map(String::as_str), labels.len());
     let (is_accepted, is_settled) = (work.is_accepted == Some(true), work.is_accepted.is_some());
     let button = |id, accepts| Button {
         is_on: work.is_accepted == Some(accepts),
@@ -82,7 +82,7 @@ fn prompt(lang: Lang, grader: &Grader, work: &OutsideWork<'_>) -> Prompt {
             ("points-missing", "points-grade-without")
         };
         let (text, choices) =
-            (text(lang, id, &[("who", who.into())]), vec![button(label, !is_accepted)]);
+            (text(lang, id, &[("who", student_names.into())]), vec![button(label, !is_accepted)]);
         return Prompt { text, choices, is_settled, ..Prompt::default() };
     };
     let assignment = assignment_titles(lang, grader).swap_remove(index);
@@ -96,7 +96,7 @@ fn prompt(lang: Lang, grader: &Grader, work: &OutsideWork<'_>) -> Prompt {
     let results: Vec<String> = work.entries.iter().map(result).collect();
     let results = names(results.iter().map(String::as_str), results.len());
     let args =
-        [("who", who.into()), ("assignment", assignment.into()), ("results", results.into())];
+        [("who", student_names.into()), ("assignment", assignment.into()), ("results", results.into())];
     let mut sentences = vec![text(lang, "points-outside", &args)];
     if work.entries.iter().filter_map(|it| grader.findings(it)).any(|it| !it.solutions.is_empty()) {
         sentences.push(word(lang, "feedback-solution-opened"));
@@ -109,8 +109,8 @@ fn prompt(lang: Lang, grader: &Grader, work: &OutsideWork<'_>) -> Prompt {
 /// A line for each hand-in from outside an assignment, and how to accept it on the command line.
 pub fn outside_report(lang: Lang, grader: &Grader) -> String {
     let table = grader.table();
-    let all = grader.outside_work(&table);
-    let is_open = all.iter().any(|it| it.is_accepted != Some(true));
-    let lines = all.iter().map(|it| prompt(lang, grader, it).text);
-    lines.chain(is_open.then(|| word(lang, "points-option"))).map(|it| it + "\n").collect()
+    let works = grader.outside_work(&table);
+    let has_unaccepted = works.iter().any(|it| it.is_accepted != Some(true));
+    let lines = works.iter().map(|it| prompt(lang, grader, it).text);
+    lines.chain(has_unaccepted.then(|| word(lang, "points-option"))).map(|it| it + "\n").collect()
 }

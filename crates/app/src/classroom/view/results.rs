@@ -33,14 +33,14 @@ pub(crate) const COLUMNS: [&str; 8] = [
 pub fn rows(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassResults,
+    class_results: &ClassResults,
     scores: &[&[(usize, u64)]],
 ) -> Vec<GradeRow> {
-    let related = RelatedRows::new(marks);
+    let related = RelatedRows::new(class_results);
     let texts: Vec<_> =
         (0..exercise.parts.len()).map(|part| check_texts(lang, exercise, part)).collect();
-    let with_checks = |(nth, marked): (usize, &GradedHandIn)| {
-        let checks = marked.result.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
+    let with_checks = |(nth, hand_in): (usize, &GradedHandIn)| {
+        let checks = hand_in.result.iter().flat_map(|grade| &grade.tasks).flat_map(|task| {
             let texts = texts.get(task.part).into_iter().flatten().cloned();
             texts.zip(task.goals.iter().chain(&task.rules).copied())
         });
@@ -49,7 +49,7 @@ pub fn rows(
         row.notes.splice(..0, score_notes(lang, exercise, scores));
         row
     };
-    marks.0.iter().enumerate().map(with_checks).collect()
+    class_results.0.iter().enumerate().map(with_checks).collect()
 }
 
 /// The lowest of these scores in each part, with its par.
@@ -77,11 +77,11 @@ struct RelatedRows<'a> {
 impl RelatedRows<'_> {
     fn new(results: &ClassResults) -> RelatedRows<'_> {
         let mut same_run: Vec<Vec<usize>> =
-            results.0.iter().map(|own| own.same_run_as.clone()).collect();
+            results.0.iter().map(|graded_hand_in| graded_hand_in.same_run_as.clone()).collect();
         let mut by_name: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for (nth, own) in results.0.iter().enumerate() {
-            own.same_run_as.iter().for_each(|earlier| same_run[*earlier].push(nth));
-            by_name.entry(&own.source).or_default().push(nth);
+        for (nth, graded_hand_in) in results.0.iter().enumerate() {
+            graded_hand_in.same_run_as.iter().for_each(|earlier| same_run[*earlier].push(nth));
+            by_name.entry(&graded_hand_in.source).or_default().push(nth);
         }
         RelatedRows { results, same_run, by_name }
     }
@@ -117,12 +117,12 @@ fn graded(
     grade: &Grade,
 ) -> GradeRow {
     let outcome = if grade.is_solved() { GradeOutcome::Solved } else { GradeOutcome::Unsolved };
-    let ways: Vec<&str> =
+    let action_texts: Vec<&str> =
         grade.tasks.iter().flat_map(|task| &task.actions).map(String::as_str).collect();
     let right = grade
         .predictions
         .iter()
-        .filter(|own| own.predicted.is_some() && own.predicted == own.outcome);
+        .filter(|item| item.predicted.is_some() && item.predicted == item.outcome);
     let args = [("right", Arg::from(right.count())), ("of", grade.predictions.len().into())];
     let seconds = grade.hand_in.seconds;
     GradeRow {
@@ -133,10 +133,10 @@ fn graded(
             lang,
             if outcome == GradeOutcome::Solved { "grade-solved" } else { "grade-not-yet" },
         ),
-        actions: if ways.is_empty() {
+        actions: if action_texts.is_empty() {
             word(lang, "grade-nothing")
         } else {
-            summarize_actions(&ways)
+            summarize_actions(&action_texts)
         },
         hints: grade.hints(),
         seconds,
@@ -148,7 +148,7 @@ fn graded(
         },
         first_mistake: grade
             .first_mistake()
-            .map(|own| mistake_text(lang, exercise, grade, own))
+            .map(|item| mistake_text(lang, exercise, grade, item))
             .unwrap_or_default(),
         notes: notes(lang, related, nth, grade),
         link: grade.tasks.iter().rev().find(|task| !task.link.is_empty()).map(|t| t.link.clone()),
@@ -157,38 +157,38 @@ fn graded(
 }
 
 /// Joins the first few action descriptions, collapsing consecutive repeats into a count.
-fn summarize_actions(ways: &[&str]) -> String {
+fn summarize_actions(action_texts: &[&str]) -> String {
     /// The maximum number of actions that are listed.
     const MAX: usize = 6;
-    let mut said: Vec<(&str, usize)> = Vec::new();
-    for way in ways {
-        match said.last_mut() {
-            Some((last, count)) if last == way => *count += 1,
-            _ => said.push((way, 1)),
+    let mut repeats: Vec<(&str, usize)> = Vec::new();
+    for action in action_texts {
+        match repeats.last_mut() {
+            Some((last, count)) if last == action => *count += 1,
+            _ => repeats.push((action, 1)),
         }
     }
-    let more = MAX < said.len();
-    let one = |(way, count): &(&str, usize)| match count {
-        1 => (*way).to_owned(),
-        _ => format!("{way} (×{count})"),
+    let has_more = MAX < repeats.len();
+    let describe = |(action, count): &(&str, usize)| match count {
+        1 => (*action).to_owned(),
+        _ => format!("{action} (×{count})"),
     };
-    let said: Vec<String> = said.iter().take(MAX).map(one).collect();
-    format!("{}{}", said.join(", "), if more { ", …" } else { "" })
+    let repeats: Vec<String> = repeats.iter().take(MAX).map(describe).collect();
+    format!("{}{}", repeats.join(", "), if has_more { ", …" } else { "" })
 }
 
-fn mistake_text(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &TaskMistake) -> String {
-    match wrong {
-        TaskMistake::Refused(did, description) => format!("{did}: {description}"),
-        TaskMistake::BrokenRule(did, nth) => {
-            let rule = grade.tasks.iter().find(|task| task.mistake.as_ref() == Some(wrong));
+fn mistake_text(lang: Lang, exercise: &Lesson, grade: &Grade, task_mistake: &TaskMistake) -> String {
+    match task_mistake {
+        TaskMistake::Refused(action, description) => format!("{action}: {description}"),
+        TaskMistake::BrokenRule(action, nth) => {
+            let rule = grade.tasks.iter().find(|task| task.mistake.as_ref() == Some(task_mistake));
             let rule = rule.and_then(|task| match &exercise.parts.get(task.part)?.task {
-                Task::Exercise(own) => {
-                    own.rules.get(*nth).map(|(description, _)| plain(description))
+                Task::Exercise(definition) => {
+                    definition.rules.get(*nth).map(|(description, _)| plain(description))
                 }
                 _ => None,
             });
             let args =
-                [("did", Arg::from(did.as_str())), ("rule", rule.unwrap_or_default().into())];
+                [("did", Arg::from(action.as_str())), ("rule", rule.unwrap_or_default().into())];
             text(lang, "grade-broke", &args)
         }
     }
@@ -196,20 +196,20 @@ fn mistake_text(lang: Lang, exercise: &Lesson, grade: &Grade, wrong: &TaskMistak
 
 fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Vec<String> {
     let mut notes = Vec::new();
-    let like = &related.same_run[nth];
-    if !like.is_empty() {
-        let others = like.iter().map(|&other| related.results.0[other].source.as_str());
+    let same_run_rows = &related.same_run[nth];
+    if !same_run_rows.is_empty() {
+        let others = same_run_rows.iter().map(|&other| related.results.0[other].source.as_str());
         let mut others: Vec<&str> = others.collect();
         others.dedup();
-        let who = names(others.iter().copied(), others.len());
-        notes.push(text(lang, "grade-same", &[("who", who.into())]));
+        let other_names = names(others.iter().copied(), others.len());
+        notes.push(text(lang, "grade-same", &[("who", other_names.into())]));
     }
     if grade.has_borrowed_seed {
         notes.push(word(lang, "grade-borrowed"));
     }
     if let Some(namesakes) = related.by_name.get(&*grade.hand_in.name).filter(|it| 1 < it.len()) {
-        let place = namesakes.partition_point(|other| *other <= nth);
-        let args = [("nth", place.into()), ("of", namesakes.len().into())];
+        let ordinal = namesakes.partition_point(|other| *other <= nth);
+        let args = [("nth", ordinal.into()), ("of", namesakes.len().into())];
         notes.push(text(lang, "grade-again", &args));
     }
     for task in &grade.tasks {
@@ -221,16 +221,16 @@ fn notes(lang: Lang, related: &RelatedRows<'_>, nth: usize, grade: &Grade) -> Ve
     notes
 }
 
-pub(super) fn part_refused(lang: Lang, part: usize, why: PartError) -> String {
-    let why = crate::lessons::view::attempt_warnings::part_error(lang, why);
-    text(lang, "grade-part-refused", &[("part", (part + 1).into()), ("why", why.into())])
+pub(super) fn part_refused(lang: Lang, part: usize, reason: PartError) -> String {
+    let reason = crate::lessons::view::attempt_warnings::part_error(lang, reason);
+    text(lang, "grade-part-refused", &[("part", (part + 1).into()), ("why", reason.into())])
 }
 
 /// A part's goals, questions and rules, in the order of its grade.
 fn check_texts(lang: Lang, exercise: &Lesson, part: usize) -> Vec<String> {
-    let Task::Exercise(own) = &exercise.parts[part].task else { return Vec::new() };
+    let Task::Exercise(definition) = &exercise.parts[part].task else { return Vec::new() };
     let goals = exercise.graded_goals(lang, part);
-    goals.iter().chain(own.rules.iter().map(|it| &it.0)).map(|it| plain(it)).collect()
+    goals.iter().chain(definition.rules.iter().map(|it| &it.0)).map(|it| plain(it)).collect()
 }
 
 /// A sentence of a lesson without its markup.
@@ -252,35 +252,35 @@ pub(crate) fn hand_in_error_text(lang: Lang, error: &HandInError) -> String {
 }
 
 /// For each prediction question, how often each choice was predicted and how often it came true.
-pub(crate) fn bars(exercise: &Lesson, marks: &ClassResults) -> Vec<PredictionBars> {
-    let guesses: Vec<&PredictionResult> = marks
+pub(crate) fn bars(exercise: &Lesson, class_results: &ClassResults) -> Vec<PredictionBars> {
+    let guesses: Vec<&PredictionResult> = class_results
         .0
         .iter()
-        .filter_map(|own| own.result.as_ref().ok())
+        .filter_map(|item| item.result.as_ref().ok())
         .flat_map(|g| &g.predictions)
         .collect();
-    let ask = |(part, own): (usize, &crate::formats::Part)| {
-        let Task::Predict(predict) = &own.task else { return None };
-        let here = || guesses.iter().filter(|guess| guess.part == part);
+    let bars_of_part = |(part, item): (usize, &crate::formats::Part)| {
+        let Task::Predict(predict) = &item.task else { return None };
+        let part_guesses = || guesses.iter().filter(|guess| guess.part == part);
         let choice = |(nth, (description, _)): (usize, &(String, _))| {
-            let guessed = here().filter(|guess| guess.predicted == Some(nth)).count();
-            (plain(description), guessed, here().filter(|guess| guess.outcome == Some(nth)).count())
+            let guessed = part_guesses().filter(|guess| guess.predicted == Some(nth)).count();
+            (plain(description), guessed, part_guesses().filter(|guess| guess.outcome == Some(nth)).count())
         };
         let choices = predict.choices.iter().enumerate().map(choice).collect();
         Some(PredictionBars {
-            question: plain(&format!("{}: {}", own.title, predict.question)),
+            question: plain(&format!("{}: {}", item.title, predict.question)),
             choices,
         })
     };
-    exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(ask).collect()
+    exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(bars_of_part).collect()
 }
 
 /// The table's headline, such as `Two masters down at once: 25 of 29 solved`.
-pub(crate) fn headline(lang: Lang, exercise: &Lesson, marks: &ClassResults) -> String {
+pub(crate) fn headline(lang: Lang, exercise: &Lesson, class_results: &ClassResults) -> String {
     let args = [
         ("title", Arg::from(exercise.title.as_str())),
-        ("solved", marks.solved().into()),
-        ("of", marks.0.len().into()),
+        ("solved", class_results.solved().into()),
+        ("of", class_results.0.len().into()),
     ];
     text(lang, "grade-headline", &args)
 }
@@ -289,37 +289,37 @@ pub(crate) fn headline(lang: Lang, exercise: &Lesson, marks: &ClassResults) -> S
 pub(crate) fn results_text(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassResults,
+    class_results: &ClassResults,
     scores: &[&[(usize, u64)]],
 ) -> String {
     let head = COLUMNS.map(|id| word(lang, id));
-    let rows = rows(lang, exercise, marks, scores);
+    let rows = rows(lang, exercise, class_results, scores);
     let lines = [head].into_iter().chain(rows.iter().map(GradeRow::cells));
     let lines: Vec<Vec<String>> = lines.map(Vec::from).collect();
-    format!("{}\n\n{}", headline(lang, exercise, marks), aligned(&lines))
+    format!("{}\n\n{}", headline(lang, exercise, class_results), aligned(&lines))
 }
 
 /// The CSV table with the scores as they count in a gradebook.
 pub(crate) fn graded_csv(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassResults,
+    class_results: &ClassResults,
     grader: &Grader,
 ) -> String {
-    csv(lang, exercise, marks, &grader.task_scores(exercise), &grader.row_scores(exercise))
+    csv(lang, exercise, class_results, &grader.task_scores(exercise), &grader.row_scores(exercise))
 }
 
 /// The table for a spreadsheet: `COLUMNS`, then the exercise and the score.
 pub fn csv(
     lang: Lang,
     exercise: &Lesson,
-    marks: &ClassResults,
+    class_results: &ClassResults,
     scores: &[&[(usize, u64)]],
     counted: &[CountedEntry<'_>],
 ) -> String {
     let head = COLUMNS.iter().chain(&["grade-exercise", "grade-score"]).map(|id| word(lang, id));
     let line = |mut row: GradeRow| {
-        let grade = marks.0[row.index].result.as_ref().ok();
+        let grade = class_results.0[row.index].result.as_ref().ok();
         if grade.is_some() {
             // A spreadsheet reads 0:30 as thirty minutes.
             let seconds = row.seconds;
@@ -333,7 +333,7 @@ pub fn csv(
         let score = grade.and_then(score).map(|it| it.to_string());
         row.cells().into_iter().chain([exercise.title.clone(), score.unwrap_or_default()]).collect()
     };
-    let rows = rows(lang, exercise, marks, scores).into_iter().map(line);
+    let rows = rows(lang, exercise, class_results, scores).into_iter().map(line);
     csv_of(&[head.collect()].into_iter().chain(rows).collect::<Vec<_>>())
 }
 

@@ -34,15 +34,15 @@ fn open_dialog(session: &Session) -> ClassroomView {
     let handout = handout_link(classroom);
     let link = handout.as_ref().map(|handout| links::prefix(&session.page) + handout);
     let address = link.as_deref().filter(|_| !links::is_file(&session.page));
-    let (done, of) = (classroom.results.0.len(), classroom.count());
-    let (by, turned) = classroom.sort_order;
+    let (done, total) = (classroom.results.0.len(), classroom.count());
+    let (sort_column, is_reversed) = classroom.sort_order;
     let columns = COLUMNS.iter().enumerate();
-    let columns = columns.map(|(nth, id)| (word(lang, id), (nth == by).then_some(turned)));
-    let scores = chosen.map(|own| classroom.grader.task_scores(own)).unwrap_or_default();
+    let columns = columns.map(|(nth, id)| (word(lang, id), (nth == sort_column).then_some(is_reversed)));
+    let scores = chosen.map(|item| classroom.grader.task_scores(item)).unwrap_or_default();
     let mut rows =
-        chosen.map(|own| rows(lang, own, &classroom.results, &scores)).unwrap_or_default();
-    sort(&mut rows, by);
-    if turned {
+        chosen.map(|item| rows(lang, item, &classroom.results, &scores)).unwrap_or_default();
+    sort(&mut rows, sort_column);
+    if is_reversed {
         rows.reverse();
     }
     let editor = classroom.state.editor.as_ref().map(|(_, text)| text);
@@ -57,13 +57,13 @@ fn open_dialog(session: &Session) -> ClassroomView {
         groups: if tab == TeacherTab::HandOut { groups(session, &assigned) } else { Vec::new() },
         saves_backup: !session.storage.is_persistent && classroom.has_hand_ins(),
         exercises: exercises(classroom, chosen.as_slice(), false),
-        title: chosen.map(|own| own.title.clone()).unwrap_or_default(),
+        title: chosen.map(|item| item.title.clone()).unwrap_or_default(),
         handout: handout.unwrap_or_default(),
         link_warning: links::host_warning(&session.page),
-        present: chosen.map(|own| Message::Lessons(LessonsMessage::Present(own.id.clone()))),
+        present: chosen.map(|item| Message::Lessons(LessonsMessage::Present(item.id.clone()))),
         is_own: classroom.chosen_own().is_some(),
-        removal_notice: classroom.teacher_storage.last_removed.as_ref().map(|own| {
-            let args = [("title", own.title.as_str().into()), ("count", own.hand_ins.len().into())];
+        removal_notice: classroom.teacher_storage.last_removed.as_ref().map(|item| {
+            let args = [("title", item.title.as_str().into()), ("count", item.hand_ins.len().into())];
             text(lang, "classroom-taken", &args)
         }),
         qr_code: address.and_then(qr::of),
@@ -75,16 +75,16 @@ fn open_dialog(session: &Session) -> ClassroomView {
         rows,
         bars: chosen
             .filter(|_| done != 0)
-            .map(|own| bars(own, &classroom.results))
+            .map(|item| bars(item, &classroom.results))
             .unwrap_or_default(),
-        csv: match chosen.filter(|_| done != 0 && done == of && !classroom.grader.is_provisional) {
-            Some(own) => graded_csv(lang, own, &classroom.results, &classroom.grader),
+        csv: match chosen.filter(|_| done != 0 && done == total && !classroom.grader.is_provisional) {
+            Some(item) => graded_csv(lang, item, &classroom.results, &classroom.grader),
             None => String::new(),
         },
         assignment: classroom.state.assignment.map(|index| assignment_form(session, index)),
         last_assignment: classroom.grader.book.assignments.len().saturating_sub(1),
         editor: editor.map(|text| {
-            (text.clone(), parse_exercise(text).err().map(|why| why.description(lang)))
+            (text.clone(), parse_exercise(text).err().map(|error| error.description(lang)))
         }),
         exercise_notice: classroom.exercise_notice.map(|notice| match notice {
             ExerciseNotice::Reworded => word(lang, "editor-reworded"),
@@ -119,21 +119,21 @@ fn prompts(session: &Session) -> Vec<Prompt> {
 fn groups(session: &Session, assigned: &[&Lesson]) -> Vec<ExerciseGroup> {
     let (lang, course, grader) =
         (session.page.lang, &session.lessons.course, &session.classroom.grader);
-    let mut all = exercises(&session.classroom, assigned, true);
-    let mut take = |title: String, keys: Vec<&str>| {
+    let mut ungrouped = exercises(&session.classroom, assigned, true);
+    let mut take_group = |title: String, keys: Vec<&str>| {
         let exercises = keys
             .into_iter()
-            .filter_map(|key| Some(all.remove(all.iter().position(|it| it.0 == key)?)));
+            .filter_map(|key| Some(ungrouped.remove(ungrouped.iter().position(|it| it.0 == key)?)));
         ExerciseGroup { title, exercises: exercises.collect() }
     };
-    let own = grader.catalog.all().filter(|it| it.id == CUSTOM_ID).map(exercise_key);
-    let mut groups = vec![take(word(lang, "hand-out-own"), own.collect())];
+    let teacher_keys = grader.catalog.all().filter(|it| it.id == CUSTOM_ID).map(exercise_key);
+    let mut groups = vec![take_group(word(lang, "hand-out-own"), teacher_keys.collect())];
     for (number, chapter) in (1..).zip(&course.chapters) {
         let steps = chapter.steps.iter().map(|it| &course.excerpts[it.0]);
         let listed = chapter.library.iter().filter_map(|id| session.lessons.named(id));
         let practice = chapter.practice.iter().map(|it| &drill::templates(lang)[*it as usize]);
         let keys = steps.chain(listed).chain(practice).map(exercise_key);
-        let mut group = take(format!("{number}. {}", chapter.title), keys.collect());
+        let mut group = take_group(format!("{number}. {}", chapter.title), keys.collect());
         for (key, title, _) in &mut group.exercises {
             // The Learn page names the steps, not their file.
             if let Some(excerpt) = course.excerpts.iter().find(|it| exercise_key(it) == key) {
@@ -147,7 +147,7 @@ fn groups(session: &Session, assigned: &[&Lesson]) -> Vec<ExerciseGroup> {
     let saved = grader.book.assignments.iter().flat_map(|it| &it.exercises);
     let used = saved.chain(grader.book.entries.iter().map(|it| &it.exercise));
     let keys = used.filter_map(|key| grader.catalog.find(key)).map(exercise_key);
-    groups.push(take(word(lang, "hand-out-others"), keys.collect()));
+    groups.push(take_group(word(lang, "hand-out-others"), keys.collect()));
     groups.retain(|it| !it.exercises.is_empty());
     groups
 }
@@ -178,13 +178,13 @@ fn options(classroom: &Classroom) -> HandOutView {
 }
 
 fn status(session: &Session) -> String {
-    let (lang, classroom, class) = (session.page.lang, &session.classroom, &session.lessons);
+    let (lang, classroom, lesson_state) = (session.page.lang, &session.classroom, &session.lessons);
     match &classroom.chosen {
         _ if classroom.found_none => word(lang, "grade-none"),
         Some(_) if classroom.count() == 0 => word(lang, "classroom-empty"),
-        Some(own) => headline(lang, own, &classroom.results),
+        Some(exercise) => headline(lang, exercise, &classroom.results),
         None if classroom.count() == 0 => word(lang, "classroom-choose"),
-        None if class.library().is_empty() && !class.has_load_failed => word(lang, "map-loading"),
+        None if lesson_state.library().is_empty() && !lesson_state.has_load_failed => word(lang, "map-loading"),
         None => word(lang, "classroom-unknown"),
     }
 }
@@ -241,9 +241,9 @@ fn assigned_exercises<'a>(
 fn assignment_form(session: &Session, index: usize) -> AssignmentForm {
     let (lang, classroom, course) =
         (session.page.lang, &session.classroom, &session.lessons.course);
-    let all = &classroom.grader.book.assignments;
-    let open = all.get(index).cloned().unwrap_or_default();
-    let assigned = assigned_exercises(classroom, &open);
+    let saved_assignments = &classroom.grader.book.assignments;
+    let assignment = saved_assignments.get(index).cloned().unwrap_or_default();
+    let assigned = assigned_exercises(classroom, &assignment);
     let mut steps = course.chapters.iter().flat_map(|it| &it.steps);
     let has_course = assigned.iter().any(|it| it.is_excerpt())
         && steps.all(|step| assigned.iter().any(|it| it.id == course.excerpts[step.0].id));
@@ -253,23 +253,23 @@ fn assignment_form(session: &Session, index: usize) -> AssignmentForm {
     let order = order.chain(listed.map(|(it, nth)| format!("{nth}. {}", it.title)));
     AssignmentForm {
         saved: assignment_titles(lang, &classroom.grader),
-        index: index.min(all.len()),
+        index: index.min(saved_assignments.len()),
         exercises: exercises(classroom, &assigned, assigned.iter().any(|it| it.is_excerpt())),
         is_fixed: classroom.grader.is_fixed(index),
-        is_full: open.max_exercises() <= open.exercises.len(),
+        is_full: assignment.max_exercises() <= assignment.exercises.len(),
         summary: match assigned.len() {
-            0 => text(lang, "hand-out-choose", &[("most", open.max_exercises().into())]),
+            0 => text(lang, "hand-out-choose", &[("most", assignment.max_exercises().into())]),
             _ => order.collect::<Vec<_>>().join(" · "),
         },
-        title: open.title,
+        title: assignment.title,
     }
 }
 
-fn sort(rows: &mut [GradeRow], by: usize) {
-    match COLUMNS[by.min(COLUMNS.len() - 1)] {
+fn sort(rows: &mut [GradeRow], column: usize) {
+    match COLUMNS[column.min(COLUMNS.len() - 1)] {
         "grade-result" => rows.arrange_by(|row| row.outcome),
         "grade-hints" => rows.arrange_by(|row| row.hints),
         "grade-time" => rows.arrange_by(|row| row.seconds),
-        _ => rows.arrange_by(|row| row.cells()[by].to_lowercase()),
+        _ => rows.arrange_by(|row| row.cells()[column].to_lowercase()),
     }
 }

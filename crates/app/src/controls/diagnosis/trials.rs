@@ -43,55 +43,55 @@ pub(crate) struct Trials {
 
 impl Trials {
     #[inline(never)]
-    pub(crate) fn new(run: &Run, wall: u64) -> Trials {
+    pub(crate) fn new(run: &Run, wall_us: u64) -> Trials {
         Trials {
             latest: Remedies::new(run.world(), source(run)),
             position: run.position(),
             diagnosis: run.diagnosis(),
             previous: None,
-            wall_times: (wall, wall),
+            wall_times: (wall_us, wall_us),
         }
     }
 
     /// Starts a new search if the run has changed or advanced enough.
     #[inline(never)]
-    pub(crate) fn follow(&mut self, run: &Run, wall: u64, is_playing: bool) {
+    pub(crate) fn follow(&mut self, run: &Run, wall_us: u64, is_playing: bool) {
         if self.position == run.position() {
             return;
         }
         if self.has_other_actions(run) {
-            *self = Trials::new(run, wall);
+            *self = Trials::new(run, wall_us);
             return;
         }
-        let (then, now) = (self.listed().world().now(), run.world().now());
-        let has_jumped = now < then || !is_playing && then + MAX_JUMP < now;
+        let (tried_at, now) = (self.listed().world().now(), run.world().now());
+        let has_jumped = now < tried_at || !is_playing && tried_at + MAX_JUMP < now;
         let has_same_causes = self.diagnosis.causes().eq(run.diagnosis().causes());
         let (began, ended) = self.wall_times;
-        let has_rested = ended + MIN_IDLE_US.max(ended - began) <= wall;
-        let is_due = !self.is_running() && has_rested && then + REFRESH_AGE <= now;
+        let has_rested = ended + MIN_IDLE_US.max(ended - began) <= wall_us;
+        let is_due = !self.is_running() && has_rested && tried_at + REFRESH_AGE <= now;
         if is_playing && has_same_causes && !is_due && self.latest.world().now() <= now {
             return;
         }
-        let old = std::mem::replace(self, Trials::new(run, wall));
+        let old = std::mem::replace(self, Trials::new(run, wall_us));
         let previous = if old.is_running() { old.previous } else { Some((old.latest, true)) };
         self.previous = previous
             .filter(|_| self.is_running())
-            .map(|(remedies, counts)| (remedies, counts && has_same_causes && !has_jumped));
+            .map(|(remedies, is_valid)| (remedies, is_valid && has_same_causes && !has_jumped));
     }
 
     fn has_other_actions(&self, run: &Run) -> bool {
-        let ((branch, .., played), timeline) = (self.position, run.timeline());
+        let ((branch, .., applied_count), timeline) = (self.position, run.timeline());
         branch != timeline.current_branch()
             || timeline
                 .applied_actions()
-                .get(played..)
+                .get(applied_count..)
                 .is_none_or(|since| since.iter().any(|(_, it)| action_impact::changes(it)))
     }
 
     /// Runs one slice of the search. Returns whether the list has changed.
-    pub(crate) fn advance(&mut self, wall: u64) -> bool {
+    pub(crate) fn advance(&mut self, wall_us: u64) -> bool {
         let has_changed = self.latest.advance(EVENTS_PER_CALL);
-        self.wall_times.1 = wall;
+        self.wall_times.1 = wall_us;
         self.previous.take_if(|_| self.latest.is_done());
         self.latest.is_done() || has_changed && self.previous.is_none()
     }

@@ -14,8 +14,8 @@ pub(super) struct Moves {
 }
 
 impl Moves {
-    fn add(&mut self, (before, after): (usize, usize), new: usize, keys: usize) {
-        if after == new {
+    fn add(&mut self, (before, after): (usize, usize), new_master: usize, keys: usize) {
+        if after == new_master {
             self.to_new += keys;
         } else if after != before {
             self.between += keys;
@@ -32,9 +32,9 @@ pub(super) fn rebalanced(owners: &[usize], masters: usize) -> Vec<usize> {
     distribute_remainder(&mut shares);
     shares.arrange_by(|share| share.balance);
     let mut after = owners.to_vec();
-    for (giver, taker, count) in transfers(shares) {
-        let lowest = after.iter_mut().filter(|owner| **owner == giver).take(count as usize);
-        lowest.for_each(|owner| *owner = taker);
+    for (source, target, count) in transfers(shares) {
+        let lowest = after.iter_mut().filter(|owner| **owner == source).take(count as usize);
+        lowest.for_each(|owner| *owner = target);
     }
     after
 }

@@ -56,16 +56,16 @@ impl Default for Hashing {
 
 impl Hashing {
     /// Creates the state from the keys and the list saved in this browser.
-    pub(crate) fn restore(kept: &BrowserState) -> Hashing {
-        let text = kept.local_storage.get(STORAGE_KEY).cloned().unwrap_or_default();
-        let fresh = Hashing::default();
+    pub(crate) fn restore(browser: &BrowserState) -> Hashing {
+        let text = browser.local_storage.get(STORAGE_KEY).cloned().unwrap_or_default();
+        let defaults = Hashing::default();
         let saved =
-            kept.local_storage.get(TYPED_KEYS).and_then(|it| from_json::<Vec<String>>(it).ok());
+            browser.local_storage.get(TYPED_KEYS).and_then(|it| from_json::<Vec<String>>(it).ok());
         let keys = saved
             .filter(|keys| (1..=MAX_FIELDS).contains(&keys.len()))
-            .or_else(|| Some(vec![kept.local_storage.get(TYPED_KEY)?.clone()]))
-            .unwrap_or_else(|| fresh.keys.clone());
-        Hashing { keys, text: Some(text), ..fresh }
+            .or_else(|| Some(vec![browser.local_storage.get(TYPED_KEY)?.clone()]))
+            .unwrap_or_else(|| defaults.keys.clone());
+        Hashing { keys, text: Some(text), ..defaults }
     }
 
     /// The key whose steps are shown.

@@ -29,7 +29,7 @@ impl Hashing {
 
     /// Shows the key named in a URL, and keeps the other fields.
     pub(crate) fn return_to(&mut self, key: &str, cx: &mut Context<'_>) {
-        match self.keys.iter().position(|own| own == key) {
+        match self.keys.iter().position(|typed| typed == key) {
             Some(index) => self.selected = index,
             None => self.update(HashMessage::Key(self.selected, key.into()), cx),
         }

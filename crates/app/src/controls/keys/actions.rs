@@ -34,9 +34,9 @@ pub(crate) fn add_keys(context: &mut Context<'_>, keys: KeySet) -> bool {
     // A second press would take the keys that the first has written for existing ones.
     let is_under_way = progress(run).is_some_and(AddProgress::is_running)
         && run.timeline().applied_actions().last().is_some_and(|it| it.1 == action);
-    let is_done = is_under_way || context.act(action).is_some();
-    context.playback.play_if(is_done);
-    is_done
+    let is_accepted = is_under_way || context.act(action).is_some();
+    context.playback.play_if(is_accepted);
+    is_accepted
 }
 
 /// Stops adding keys. Those that were written stay.
@@ -52,26 +52,26 @@ pub(crate) fn set_traffic(context: &mut Context<'_>, wanted: Option<Traffic>) {
         return;
     };
     let (is_on, action) = (wanted.is_some(), traffic_action(run, wanted));
-    let is_done = context.act(action).is_some();
-    context.playback.play_if(is_done && is_on);
+    let is_accepted = context.act(action).is_some();
+    context.playback.play_if(is_accepted && is_on);
 }
 
 /// Restarts the traffic beside the node that the client is cut off with, or back where workloads usually run.
 pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx>) {
     let Some(run) = &context.run else { return };
-    let Some(now_at) =
+    let Some(current_place) =
         slotlab_engine::sim::client::application::traffic::traffic_client(run.world())
             .map(|it| it.0)
     else {
         return;
     };
-    let (usual, mut access) = access(run);
+    let (default_place, mut access) = access(run);
     // Where the host reaches no server, the traffic stays in whichever container it has started in.
-    let is_cut_off = matches!(now_at, Place::Container(ix) if client_side::is_cut_off(run, ix));
+    let is_cut_off = matches!(current_place, Place::Container(ix) if client_side::is_cut_off(run, ix));
     let at = beside
-        .map_or(if usual == Place::Host || is_cut_off { usual } else { now_at }, Place::Container);
+        .map_or(if default_place == Place::Host || is_cut_off { default_place } else { current_place }, Place::Container);
     access.seeds.splice(..0, beside);
-    if at != now_at {
+    if at != current_place {
         let action = SetTraffic { traffic: traffic(run).cloned(), access }.action(at);
         context.act(action);
     }
@@ -136,12 +136,12 @@ pub(crate) fn traffic_commands(lang: Lang, run: &Run, traffic: Option<&Traffic>)
 pub(crate) fn error_text(lang: Lang, error: &KeySetError) -> String {
     let (id, limit) = key_set_message(error.kind);
     let cause = text(lang, id, &[("limit", with_separators(limit).into())]);
-    let (id, place) = match (error.line, error.column) {
+    let (id, position) = match (error.line, error.column) {
         (1, 1) => return cause,
         (1, column) => ("key-set-at-column", column),
         (line, _) => ("key-set-at-line", line),
     };
-    text(lang, id, &[("place", place.into()), ("cause", cause.into())])
+    text(lang, id, &[("place", position.into()), ("cause", cause.into())])
 }
 
 /// A sentence for each cause of failed writes.

@@ -61,9 +61,9 @@ impl KeysPanel {
         }
     }
 
-    pub(crate) fn restore(kept: &BrowserState) -> KeysPanel {
+    pub(crate) fn restore(browser: &BrowserState) -> KeysPanel {
         KeysPanel::with_text(
-            kept.session_storage.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str),
+            browser.session_storage.get(STORAGE_KEY).map_or(DEFAULT_PATTERN, String::as_str),
         )
     }
 
@@ -163,13 +163,13 @@ impl KeysPanel {
     /// Chooses the hot key: the first existing one among the typed key, the pinned key, the current hot key and the
     /// field's first key, or else any key.
     fn hot_key(&self, run: &Run, pinned: Option<&[u8]>) -> Option<Vec<u8>> {
-        let present = actions::traffic(run).and_then(|it| it.hot_key.clone());
+        let current = actions::traffic(run).and_then(|it| it.hot_key.clone());
         let typed = self.parsed.as_ref().ok().and_then(|keys| keys.iter().next());
         let exists = |key: &Vec<u8>| {
             key.len() <= MAX_KEY_BYTES
                 && run.find_key(key).is_some_and(|it| it.status.state != KeyState::Lost)
         };
-        [self.selected.clone(), pinned.map(<[u8]>::to_vec), present, typed]
+        [self.selected.clone(), pinned.map(<[u8]>::to_vec), current, typed]
             .into_iter()
             .flatten()
             .find(exists)

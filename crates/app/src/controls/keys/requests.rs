@@ -18,27 +18,27 @@ use slotlab_engine::sim::{Action, ClientId, Place};
 pub(crate) const REPLY_TIMEOUT: Millis = Millis(50);
 const STEP: Millis = Millis(2);
 
-/// Sends a request and waits for its reply. `front` determines the side of a partition on which the learner has put the
+/// Sends a request and waits for its reply. `foreground` determines the side of a partition on which the learner has put the
 /// client.
 pub(crate) fn send(
     run: &mut Run,
     lang: Lang,
     request: &Request,
-    front: Option<Foreground>,
+    foreground: Option<Foreground>,
 ) -> Result<(), String> {
     let find = |name: &str| run.node_named(lang, name);
     let beside = match request.from.as_deref() {
         Some("host") => None,
         Some(name) => Some(find(name)?),
-        None => client_side::node_beside(run, front),
+        None => client_side::node_beside(run, foreground),
     };
     let key = request.commands.iter().flat_map(|it| keys_of(&Argv::new(it.clone()))).next();
     let owner = key.and_then(|key| run.world().availability().of(Slot::of(&key)).owner);
-    let (outside, access) = actions::access(run);
+    let (default_place, access) = actions::access(run);
     let node = request.node.as_deref().map(find).transpose()?.or(beside).or(owner);
     let node =
         node.or(access.seeds.first().copied()).ok_or_else(|| word(lang, "input-no-server"))?;
-    let at = beside.map_or(outside, Place::Container);
+    let at = beside.map_or(default_place, Place::Container);
     let job = job(run, at, node, request.follows_redirects, &request.commands);
     finish(run, vec![job]).map(drop)
 }

@@ -98,9 +98,9 @@ pub(crate) fn is_connected(world: &World, node: ContainerIx) -> bool {
 pub(crate) fn unreachable(world: &World) -> Option<ContainerIx> {
     members(world).map(|(ix, _)| ix).find(|ix| !is_reachable(world, *ix)).or_else(|| {
         let entry = world.node(entry_node(world)?)?.cluster();
-        let mut missed =
+        let mut failing =
             entry.failing_peers().filter_map(|it| world.container_of(entry.peer(it).id()));
-        missed.find(|ix| members(world).any(|(member, _)| member == *ix))
+        failing.find(|ix| members(world).any(|(member, _)| member == *ix))
     })
 }
 
@@ -206,8 +206,8 @@ pub(crate) fn masters_for(
         return Err(blocker);
     }
     let node = world.node(replica).filter(|_| is_reachable(world, replica));
-    let own = node.ok_or(Blocker::Unreachable(replica))?.cluster();
-    let is_other = |id| own.my_master().is_some_and(|it| it != id) && own.find(&id).is_some();
+    let view = node.ok_or(Blocker::Unreachable(replica))?.cluster();
+    let is_other = |id| view.my_master().is_some_and(|it| it != id) && view.find(&id).is_some();
     let targets: Vec<ContainerIx> = masters(world)
         .filter(|ix| is_reachable(world, *ix) && world.node_id(*ix).is_some_and(is_other))
         .collect();

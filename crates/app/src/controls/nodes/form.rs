@@ -58,8 +58,8 @@ impl MoveForm {
         }
         let slots = SlotSet::of_ranges(vec![(first, last)]);
         let from = owner(run, first).ok_or(FormError::NoOwner)?;
-        let own = run.world().node(from).ok_or(FormError::NoOwner)?.cluster().me().slots();
-        if let Some(other) = slots.without(own).iter().next() {
+        let owned_slots = run.world().node(from).ok_or(FormError::NoOwner)?.cluster().me().slots();
+        if let Some(other) = slots.without(owned_slots).iter().next() {
             return Err(FormError::SeveralOwners(from, other));
         }
         match self.target {
@@ -73,7 +73,7 @@ impl MoveForm {
 }
 
 pub(crate) fn error_text(lang: Lang, run: &Run, error: FormError) -> String {
-    let who = |ix| ("who", run.name_of(ix).into());
+    let name_arg = |ix| ("who", run.name_of(ix).into());
     match error {
         FormError::First => word(lang, "nodes-form-bad-first"),
         FormError::Last => word(lang, "nodes-form-bad-last"),
@@ -82,9 +82,9 @@ pub(crate) fn error_text(lang: Lang, run: &Run, error: FormError) -> String {
         FormError::SeveralOwners(owner, slot) => text(
             lang,
             "nodes-form-owners",
-            &[who(owner), ("last", (slot.number() - 1).to_string().into())],
+            &[name_arg(owner), ("last", (slot.number() - 1).to_string().into())],
         ),
-        FormError::SameMaster(owner) => text(lang, "nodes-form-same", &[who(owner)]),
+        FormError::SameMaster(owner) => text(lang, "nodes-form-same", &[name_arg(owner)]),
         FormError::NoTarget => word(lang, "nodes-form-no-target"),
     }
 }

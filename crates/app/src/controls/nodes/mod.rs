@@ -93,7 +93,7 @@ impl NodesPanel {
         if self
             .last_position
             .replace((branch, now))
-            .is_some_and(|(was, at)| was != branch || now < at)
+            .is_some_and(|(last_branch, at)| last_branch != branch || now < at)
         {
             self.queue.clear();
             self.is_cancelled = false;

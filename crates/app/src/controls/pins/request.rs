@@ -56,23 +56,23 @@ impl Request {
         run: &Run,
         origin: Origin,
         key: &[u8],
-        verb: KeyOperation,
+        operation: KeyOperation,
         value: &str,
     ) -> Option<Request> {
         let Origin { beside, prompt } = origin;
-        let (outside, access) = actions::access(run);
-        let answers = |ix: &ContainerIx| {
-            !matches!(run.world().slot_status_from(outside, *ix), SlotStatus::Silent(_))
+        let (default_place, access) = actions::access(run);
+        let responds = |ix: &ContainerIx| {
+            !matches!(run.world().slot_status_from(default_place, *ix), SlotStatus::Silent(_))
                 && run.world().node(*ix).is_some_and(|it| 1 < it.cluster().known_count())
         };
-        let replica = if let KeyOperation::Read(replica) = verb { replica } else { None };
-        let node = replica.or(beside).or(prompt.filter(answers));
+        let replica = if let KeyOperation::Read(replica) = operation { replica } else { None };
+        let node = replica.or(beside).or(prompt.filter(responds));
         let readonly = replica.filter(|_| access.is_cluster).map(|_| vec!["READONLY".into()]);
         Some(Request {
             node: node.or(access.seeds.first().copied())?,
-            commands: readonly.into_iter().chain([command(run, key, verb, value)]).collect(),
-            place: beside.map_or(outside, Place::Container),
-            resumes_time: beside.is_some() && verb == KeyOperation::Write,
+            commands: readonly.into_iter().chain([command(run, key, operation, value)]).collect(),
+            place: beside.map_or(default_place, Place::Container),
+            resumes_time: beside.is_some() && operation == KeyOperation::Write,
             timeout: requests::REPLY_TIMEOUT,
         })
     }
@@ -97,10 +97,10 @@ impl Request {
     }
 
     /// Types the request into the console and waits briefly for the reply. If none arrives, playback starts.
-    pub(crate) fn send(self, cx: &mut Context<'_>, front: Option<Foreground>) {
+    pub(crate) fn send(self, cx: &mut Context<'_>, foreground: Option<Foreground>) {
         let Some(run) = &cx.run else { return };
         let at = run.world().now();
-        let client = match front {
+        let client = match foreground {
             Some(Foreground::Cli(client)) if self.can_use(run, client) => Some(client),
             _ => {
                 let argv = requests::options(run, self.place, self.node, true);
@@ -126,14 +126,14 @@ impl Request {
     /// Whether a running `redis-cli` would treat the request as a new one does.
     fn can_use(&self, run: &Run, client: ClientId) -> bool {
         let world = run.world();
-        let own = || world.history().operations().rev().filter(|it| it.client == client);
-        let has_mode = own().any(|it| {
+        let client_operations = || world.history().operations().rev().filter(|it| it.client == client);
+        let has_mode = client_operations().any(|it| {
             ["readonly", "multi", "asking", "select"]
                 .iter()
                 .any(|name| it.command[0].eq_ignore_ascii_case(name.as_bytes()))
         });
         let is_logged_in = login_options(world, self.node).is_empty()
-            || own().next().is_some_and(|it| it.outcome == Outcome::Acknowledged);
+            || client_operations().next().is_some_and(|it| it.outcome == Outcome::Acknowledged);
         run.branch_data()
             .terminals
             .get(client)
@@ -154,26 +154,26 @@ pub(crate) fn mapped_master(
     slot: Slot,
     seed: Option<ContainerIx>,
 ) -> Option<ContainerIx> {
-    let (world, known) = (run.world(), last_master(run, slot).or(seed));
-    let is_down = known.and_then(|it| world.node(it)).is_some_and(|it| !it.cluster().state_ok());
-    is_down.then(|| world.availability().of(slot).owner).flatten().or(known)
+    let (world, mapped) = (run.world(), last_master(run, slot).or(seed));
+    let is_down = mapped.and_then(|it| world.node(it)).is_some_and(|it| !it.cluster().state_ok());
+    is_down.then(|| world.availability().of(slot).owner).flatten().or(mapped)
 }
 
 /// The master that last answered a command for `slot`. Neither `ASK` nor a read from a replica changes a slot map.
 fn last_master(run: &Run, slot: Slot) -> Option<ContainerIx> {
-    let all =
+    let cli_operations =
         || run.world().history().operations().rev().filter(|it| it.kind == ClientKind::RedisCli);
     let is_readonly = |client| {
-        all().any(|it| it.client == client && it.command[0].eq_ignore_ascii_case(b"readonly"))
+        cli_operations().any(|it| it.client == client && it.command[0].eq_ignore_ascii_case(b"readonly"))
     };
-    let last = all().find(|it| it.slot() == Some(slot) && !is_readonly(it.client))?;
+    let last = cli_operations().find(|it| it.slot() == Some(slot) && !is_readonly(it.client))?;
     last.attempts.iter().find(|it| it.error_code() != Some("MOVED"))?.node
 }
 
-fn command(run: &Run, key: &[u8], verb: KeyOperation, value: &str) -> Words {
+fn command(run: &Run, key: &[u8], operation: KeyOperation, value: &str) -> Words {
     let details = run.find_key(key);
     let expires = details.as_ref().is_some_and(|it| it.expires.is_some());
-    let (name, arguments): (&str, &[&str]) = match (verb, details.and_then(|it| it.type_name)) {
+    let (name, arguments): (&str, &[&str]) = match (operation, details.and_then(|it| it.type_name)) {
         (KeyOperation::Write, _) if expires => ("SET", &[value, "KEEPTTL"]),
         (KeyOperation::Write, _) => ("SET", &[value]),
         (KeyOperation::Delete, _) => ("DEL", &[]),

@@ -13,8 +13,8 @@ const MAX_LABS: usize = 20;
 pub(super) type SavedPins = Vec<(LabId, Vec<Vec<u8>>)>;
 
 impl Pins {
-    pub(crate) fn restore(kept: &BrowserState) -> Pins {
-        kept.local_storage.get(STORAGE_KEY).map(|it| Pins::read(it)).unwrap_or_default()
+    pub(crate) fn restore(browser: &BrowserState) -> Pins {
+        browser.local_storage.get(STORAGE_KEY).map(|it| Pins::read(it)).unwrap_or_default()
     }
 
     #[inline(never)]

@@ -61,12 +61,12 @@ fn title(run: &Run, member: &Member) -> String {
 }
 
 fn subtitle(lang: Lang, members: &Members, member: &Member) -> String {
-    let of = members.master_of(member).map(|place| members.0[place].name.clone());
+    let master_name = members.master_of(member).map(|index| members.0[index].name.clone());
     let args = [
         ("container", Arg::from(member.container.as_str())),
-        ("of", of.clone().unwrap_or_default().into()),
+        ("of", master_name.clone().unwrap_or_default().into()),
     ];
-    text(lang, if of.is_some() { "inspector-replica" } else { "inspector-master" }, &args)
+    text(lang, if master_name.is_some() { "inspector-replica" } else { "inspector-master" }, &args)
 }
 
 /// The caption that says whose view is shown. It points out when the server is cut off, since its view may be stale.
@@ -85,7 +85,7 @@ fn values(lang: Lang, run: &Run, members: &Members, member: &Member) -> Vec<(Ric
     let node = run.world().node(member.ix);
     let role = match (member.candidate, members.current_entry(member)) {
         (Some(_), _) => word(lang, "candidate"),
-        (None, Some(line)) if line.flags.has(Flags::REPLICA) => word(lang, "role-replica"),
+        (None, Some(entry)) if entry.flags.has(Flags::REPLICA) => word(lang, "role-replica"),
         (None, Some(_)) => word(lang, "role-master"),
         (None, None) => dash(),
     };
@@ -153,20 +153,20 @@ fn body(session: &Session, run: &Run, members: &Members, member: &Member) -> Tab
 
 fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     let log = run.log();
-    let of = until(run.index().of(member.ix), log.len()).iter().rev();
-    let mut lines: Vec<(String, String)> = of
-        .map(|&place| &log[place])
+    let node_indexes = until(run.index().of(member.ix), log.len()).iter().rev();
+    let mut lines: Vec<(String, String)> = node_indexes
+        .map(|&log_index| &log[log_index])
         .filter_map(|e| Some((seconds(run.zero(), e.at), log_sentence::of(lang, run, e)?)))
         .take(MAX_LINES)
         .collect();
     lines.reverse();
     let logged = until(run.index().logged(member.ix), log.len());
     let last = &logged[logged.len().saturating_sub(MAX_LINES / 2)..];
-    let shown = |&place: &usize| log[place].logged().map(|line| line.format(log[place].at) + "\n");
+    let format_line = |&log_index: &usize| log[log_index].logged().map(|line| line.format(log[log_index].at) + "\n");
     if lines.is_empty() {
         TabView::Empty(word(lang, "log-none"))
     } else {
-        TabView::Log { lines, text: last.iter().filter_map(shown).collect() }
+        TabView::Log { lines, text: last.iter().filter_map(format_line).collect() }
     }
 }
 
@@ -185,13 +185,13 @@ fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {
     let mut rows: Vec<BeliefRow> = member
         .entries()
         .iter()
-        .map(|line| BeliefRow {
-            name: members.name(line.id),
-            flags: line.flags.to_string().split(',').map(str::to_owned).collect(),
-            master: line.master.map_or_else(|| "–".into(), |master| members.name(master)),
-            epoch: line.config_epoch.to_string(),
-            slots: ranges(&line.slots),
-            class: match line.flags {
+        .map(|entry| BeliefRow {
+            name: members.name(entry.id),
+            flags: entry.flags.to_string().split(',').map(str::to_owned).collect(),
+            master: entry.master.map_or_else(|| "–".into(), |master| members.name(master)),
+            epoch: entry.config_epoch.to_string(),
+            slots: ranges(&entry.slots),
+            class: match entry.flags {
                 flags if flags.has(Flags::MYSELF) => "me",
                 flags if flags.has(Flags::FAIL) => "fail",
                 flags if flags.has(Flags::PFAIL) => "pfail",
@@ -205,8 +205,8 @@ fn rows(members: &Members, member: &Member) -> Vec<BeliefRow> {
 
 fn ranges(slots: &SlotSet) -> Vec<String> {
     let all = slots.ranges();
-    let shown = if all.len() <= MAX_RANGES + 1 { all.len() } else { MAX_RANGES };
-    let mut ranges: Vec<String> = all[..shown]
+    let shown_count = if all.len() <= MAX_RANGES + 1 { all.len() } else { MAX_RANGES };
+    let mut ranges: Vec<String> = all[..shown_count]
         .iter()
         .map(
             |(first, last)| {
@@ -214,8 +214,8 @@ fn ranges(slots: &SlotSet) -> Vec<String> {
             },
         )
         .collect();
-    if shown < all.len() {
-        ranges.push(format!("+{}", all.len() - shown));
+    if shown_count < all.len() {
+        ranges.push(format!("+{}", all.len() - shown_count));
     }
     if ranges.is_empty() { vec!["–".into()] } else { ranges }
 }

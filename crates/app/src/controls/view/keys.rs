@@ -25,18 +25,18 @@ pub(crate) fn draw(
 ) -> Option<KeysListing> {
     let (lang, node) = (session.page.lang, run.world().node(member.ix)?);
     let now = run.world().now().unix_ms();
-    let all = node.keyspace().by_age();
-    let shown = all.iter().rev().take(MAX_ITEMS).map(|(key, entry)| KeyRow {
+    let entries = node.keyspace().by_age();
+    let shown = entries.iter().rev().take(MAX_ITEMS).map(|(key, entry)| KeyRow {
         key: String::from_utf8_lossy(key).into_owned(),
         slot: Slot::of(key).to_string(),
         kind: kind(lang, &entry.value, entry.expires, now),
         open: session.controls.open_key.as_ref().is_some_and(|open| open.as_bytes() == &key[..]),
     });
-    let left = all.len().saturating_sub(MAX_ITEMS);
-    let note = match (all.is_empty(), left) {
+    let omitted_count = entries.len().saturating_sub(MAX_ITEMS);
+    let note = match (entries.is_empty(), omitted_count) {
         (true, _) => word(lang, "keys-none"),
         (_, 0) => String::new(),
-        (_, left) => text(lang, "keys-more", &[("count", left.into())]),
+        (_, omitted_count) => text(lang, "keys-more", &[("count", omitted_count.into())]),
     };
     let open = session.controls.open_key.as_ref();
     Some(KeysListing {
@@ -66,18 +66,18 @@ fn value(
     now: u64,
 ) -> Option<ValueView> {
     let entry = node.keyspace().get(key.as_bytes())?;
-    let parts = entry.value.element_count();
+    let element_total = entry.value.element_count();
     let slot = Slot::of(key.as_bytes());
     let args = [
         ("kind", Arg::from(kind(lang, &entry.value, entry.expires, now))),
-        ("parts", parts.into()),
+        ("parts", element_total.into()),
         ("bytes", entry.value.approximate_bytes().into()),
         ("slot", slot.to_string().into()),
     ];
-    let owns = member.own_entry().is_some_and(|line| line.slots.contains(slot));
+    let owns_slot = member.own_entry().is_some_and(|table_entry| table_entry.slots.contains(slot));
     let masters = members.0.iter().filter(|other| {
-        let master = other.own_entry().is_some_and(|line| line.flags.has(Flags::MASTER));
-        owns && master && other.is_responsive() && other.ix != member.ix && other.has_met()
+        let is_master = other.own_entry().is_some_and(|table_entry| table_entry.flags.has(Flags::MASTER));
+        owns_slot && is_master && other.is_responsive() && other.ix != member.ix && other.has_met()
     });
     let number = slot.number();
     let moves = masters.map(|other| {
@@ -91,10 +91,10 @@ fn value(
         )
     });
     let lines: Vec<(String, String)> = content(&entry.value).take(MAX_ITEMS).collect();
-    let left = parts.saturating_sub(lines.len());
-    let omitted_note = match left {
+    let omitted_count = element_total.saturating_sub(lines.len());
+    let omitted_note = match omitted_count {
         0 => String::new(),
-        left => text(lang, "keys-value-more", &[("count", left.into())]),
+        omitted_count => text(lang, "keys-value-more", &[("count", omitted_count.into())]),
     };
     let summary = text(lang, "keys-facts", &args);
     Some(ValueView {

@@ -29,11 +29,11 @@ pub(crate) fn heading<'a>(
     // A diagram has no disc for the node, so the menu goes to the right edge.
     let corner = Point { x: session.page.stage_size.0 + MARGIN, y: 0.0 };
     let (at, radius) = disc.map_or((corner, 0.0), |disc| (disc.at, disc.radius));
-    let is_off = run.world().availability().is_cut_off(Some(ix));
+    let is_isolated = run.world().availability().is_cut_off(Some(ix));
     let menu = NodeMenu {
         node: ix,
         title: member.name.clone(),
-        summary: describe_node(session.page.lang, members, member, is_off),
+        summary: describe_node(session.page.lang, members, member, is_isolated),
         at: position(session.page.stage_size.0, at, radius),
         items: Vec::new(),
         shortcuts: Vec::new(),
@@ -54,18 +54,18 @@ fn position(width: f64, at: Point, radius: f64) -> (f64, f64) {
     (x.unwrap_or(inner), (at.y - 56.0).max(MARGIN))
 }
 
-/// Returns the top left corner of a card of height `high` next to a circle, to its right if there is room.
+/// Returns the top left corner of a card of height `card_height` next to a circle, to its right if there is room.
 pub(crate) fn position_beside(
     (width, height): (f64, f64),
     at: Point,
     radius: f64,
-    high: f64,
+    card_height: f64,
 ) -> (f64, f64) {
     let right = at.x + radius + 2.0 * MARGIN;
     let x =
         if right + WIDTH + MARGIN <= width { right } else { at.x - radius - 2.0 * MARGIN - WIDTH };
-    let within = |at: f64, size: f64, room: f64| at.min(room - size - MARGIN).max(MARGIN);
-    (within(x, WIDTH, width), within(at.y - 56.0, high, height))
+    let clamp_into = |at: f64, size: f64, room: f64| at.min(room - size - MARGIN).max(MARGIN);
+    (clamp_into(x, WIDTH, width), clamp_into(at.y - 56.0, card_height, height))
 }
 
 /// Describes a node's role, such as `master, slots 0-5460` or `replica of 7001`, and its state if it is not running or
@@ -74,20 +74,20 @@ pub(crate) fn describe_node(
     lang: Lang,
     members: &Members,
     member: &Member,
-    is_off: bool,
+    is_cut_off: bool,
 ) -> String {
     let state = match member.state {
-        ProcessState::Up if is_off => "cut-off",
+        ProcessState::Up if is_cut_off => "cut-off",
         ProcessState::Up => "up",
         ProcessState::Off => "off",
         ProcessState::Loading => "loading",
         ProcessState::Paused => "paused",
     };
-    let line = members.current_entry(member);
-    let replica = line.is_some_and(|line| line.flags.has(Flags::REPLICA));
-    let slots = line.map(|line| line.slots.to_string()).unwrap_or_default();
-    let of = members.master_of(member).map(|place| members.0[place].name.clone());
-    let role = match (replica, slots.is_empty()) {
+    let entry = members.current_entry(member);
+    let is_replica = entry.is_some_and(|entry| entry.flags.has(Flags::REPLICA));
+    let slots = entry.map(|entry| entry.slots.to_string()).unwrap_or_default();
+    let master_name = members.master_of(member).map(|index| members.0[index].name.clone());
+    let role = match (is_replica, slots.is_empty()) {
         (true, _) => "replica",
         (false, true) if member.is_joining() => "joining",
         (false, true) if member.is_alone() => "alone",
@@ -96,7 +96,7 @@ pub(crate) fn describe_node(
     };
     let args = [
         ("role", Arg::from(role)),
-        ("of", of.unwrap_or_default().into()),
+        ("of", master_name.unwrap_or_default().into()),
         ("slots", slots.replace(' ', ", ").into()),
         ("state", state.into()),
     ];

@@ -46,34 +46,34 @@ pub(crate) fn commands(session: &Session) -> Vec<String> {
     rule.iter().map(|rule| network_commands::of(lang, run, rule, is_added)).collect()
 }
 
-fn partition_message(step: PartitionMessage) -> Option<Message> {
-    Some(Message::Partition(step))
+fn partition_message(msg: PartitionMessage) -> Option<Message> {
+    Some(Message::Partition(msg))
 }
 
 /// Builds the option rows for effect, direction and scope. `pair` holds the node names if there are exactly two. During
 /// drawing the scope row is shown even before two nodes are marked.
 fn choices(
     lang: Lang,
-    (harm, way, scope): (Option<PartitionEffect>, CutDirection, Scope),
+    (effect, direction, scope): (Option<PartitionEffect>, CutDirection, Scope),
     pair: Option<(String, String)>,
-    drawing: bool,
+    is_drawing: bool,
 ) -> Vec<Vec<Button>> {
-    let choice = |label, step: PartitionMessage, on| Button {
-        is_on: on,
-        ..Button::new(label, Message::Partition(step))
+    let choice = |label, msg: PartitionMessage, is_chosen| Button {
+        is_on: is_chosen,
+        ..Button::new(label, Message::Partition(msg))
     };
-    let named = |id, step, on| choice(word(lang, id), step, on);
-    let harms = [
+    let labelled = |id, msg, is_chosen| choice(word(lang, id), msg, is_chosen);
+    let effect_buttons = [
         (PartitionEffect::Block, "harm-stop"),
         (PartitionEffect::Delay, "harm-slow"),
         (PartitionEffect::PacketLoss, "harm-lose"),
     ];
-    let harms = harms.map(|(own, id)| named(id, PartitionMessage::Effect(own), Some(own) == harm));
-    let ways = match &pair {
+    let effect_buttons = effect_buttons.map(|(option, id)| labelled(id, PartitionMessage::Effect(option), Some(option) == effect));
+    let direction_buttons = match &pair {
         Some((one, other)) if scope == Scope::Pair => {
-            let ways = [CutDirection::Both, CutDirection::Out, CutDirection::In];
-            ways.map(|own| {
-                choice(own.between(one, other), PartitionMessage::Direction(own), own == way)
+            let direction_buttons = [CutDirection::Both, CutDirection::Out, CutDirection::In];
+            direction_buttons.map(|option| {
+                choice(option.between(one, other), PartitionMessage::Direction(option), option == direction)
             })
         }
         _ => [
@@ -81,21 +81,21 @@ fn choices(
             (CutDirection::Out, "way-out"),
             (CutDirection::In, "way-in"),
         ]
-        .map(|(own, id)| named(id, PartitionMessage::Direction(own), own == way)),
+        .map(|(option, id)| labelled(id, PartitionMessage::Direction(option), option == direction)),
     };
-    let mut all = vec![harms.to_vec(), ways.to_vec()];
-    if drawing || pair.is_some() {
+    let mut rows = vec![effect_buttons.to_vec(), direction_buttons.to_vec()];
+    if is_drawing || pair.is_some() {
         let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
         let mut scopes =
-            scopes.map(|(own, id)| named(id, PartitionMessage::Scope(own), own == scope));
+            scopes.map(|(option, id)| labelled(id, PartitionMessage::Scope(option), option == scope));
         scopes[1].message = scopes[1].message.take().filter(|_| pair.is_some());
-        all.push(scopes.to_vec());
+        rows.push(scopes.to_vec());
     }
-    all
+    rows
 }
 
-fn direction_description(lang: Lang, way: CutDirection, harm: Option<PartitionEffect>) -> String {
-    match (way, harm) {
+fn direction_description(lang: Lang, direction: CutDirection, effect: Option<PartitionEffect>) -> String {
+    match (direction, effect) {
         (_, Some(PartitionEffect::Delay)) => word(lang, "harm-slow-says"),
         (_, Some(PartitionEffect::PacketLoss)) => word(lang, "harm-lose-says"),
         (CutDirection::Both, _) => word(lang, "way-both-says"),
@@ -115,20 +115,20 @@ fn draft_card(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Parti
     };
     let marked = stage.discs.iter().filter(|disc| draft.marked.contains(&disc.ix));
     let names: Vec<String> = marked.map(name).collect();
-    let shards = stage.discs.iter().any(|disc| disc.count.is_some());
+    let has_shards = stage.discs.iter().any(|disc| disc.count.is_some());
     let marked: Vec<ContainerIx> = draft.marked.iter().copied().collect();
     let pair = session.run.as_ref().and_then(|run| pair_names(run, &marked));
-    let act = |id, done: PartitionMessage, may: bool| Button {
+    let action_button = |id, msg: PartitionMessage, is_enabled: bool| Button {
         label: word(lang, id),
-        message: partition_message(done).filter(|_| may),
+        message: partition_message(msg).filter(|_| is_enabled),
         ..Button::default()
     };
     PartitionNote {
         drawing: true,
         since: word(lang, "line-name"),
         title: word(lang, "line-title"),
-        text: word(lang, if shards { "line-how-shards" } else { "line-how" }),
-        keyboard_help: word(lang, if shards { "line-keys-shards" } else { "line-keys" }),
+        text: word(lang, if has_shards { "line-how-shards" } else { "line-how" }),
+        keyboard_help: word(lang, if has_shards { "line-keys-shards" } else { "line-keys" }),
         past_warning: if is_past(session) { word(lang, "line-past") } else { String::new() },
         marked_nodes: if names.is_empty() {
             word(lang, "line-behind-none")
@@ -139,8 +139,8 @@ fn draft_card(session: &Session, draft: &PartitionDraft, stage: &Stage) -> Parti
         choices: choices(lang, (Some(draft.effect), draft.direction, draft.scope()), pair, true),
         direction_description: direction_description(lang, draft.direction, Some(draft.effect)),
         actions: vec![
-            act("line-cut", PartitionMessage::Apply, !names.is_empty()),
-            act("line-cancel", PartitionMessage::Draw, true),
+            action_button("line-cut", PartitionMessage::Apply, !names.is_empty()),
+            action_button("line-cancel", PartitionMessage::Draw, true),
         ],
         clients: Vec::new(),
     }
@@ -153,20 +153,20 @@ fn existing_partition_card(
     partition: &NetworkPartition,
 ) -> PartitionNote {
     let lang = session.page.lang;
-    let act = |id, done| Button {
+    let action_button = |id, msg| Button {
         label: word(lang, id),
-        message: partition_message(done),
+        message: partition_message(msg),
         ..Button::default()
     };
     let pair = pair_names(run, &partition.cut_off);
     let explainer =
         PartitionExplainer { lang, run, members, partition, blocked_links: BlockedLinks::of(run) };
     let (title, text) = explainer.explain();
-    let mut actions = vec![act("line-move", PartitionMessage::Redraw)];
+    let mut actions = vec![action_button("line-move", PartitionMessage::Redraw)];
     // The Failures tab has Restore all and Cut network… for these.
     if !session.has_tab(ControlTab::Failures) {
-        actions.insert(0, act("line-heal", PartitionMessage::Heal));
-        actions.push(act("line-another", PartitionMessage::Draw));
+        actions.insert(0, action_button("line-heal", PartitionMessage::Heal));
+        actions.push(action_button("line-another", PartitionMessage::Draw));
     }
     PartitionNote {
         drawing: false,

@@ -50,41 +50,41 @@ pub(crate) struct PartitionExplainer<'a> {
 
 impl<'a> PartitionExplainer<'a> {
     fn reaches(&self, one: usize, other: usize) -> bool {
-        let open = !self.blocked_links.blocks(one, other) && !self.blocked_links.blocks(other, one);
-        one == other || open && self.members.0[other].is_responsive()
+        let is_open = !self.blocked_links.blocks(one, other) && !self.blocked_links.blocks(other, one);
+        one == other || is_open && self.members.0[other].is_responsive()
     }
     /// The indices in `members` of the responsive nodes on one side of the partition.
-    fn side(&self, behind: bool) -> Vec<usize> {
+    fn side(&self, is_cut_off: bool) -> Vec<usize> {
         let members = self.members.0.iter().enumerate();
-        let runs = |member: &Member| member.is_responsive();
-        let is_there = |member: &Member| self.partition.cut_off.contains(&member.ix) == behind;
-        members.filter(|(_, m)| runs(m) && is_there(m)).map(|(place, _)| place).collect()
+        let is_running = |member: &Member| member.is_responsive();
+        let is_on_side = |member: &Member| self.partition.cut_off.contains(&member.ix) == is_cut_off;
+        members.filter(|(_, m)| is_running(m) && is_on_side(m)).map(|(index, _)| index).collect()
     }
     /// The first master with slots on a side.
-    fn voter(&self, behind: bool) -> Option<Voter<'a>> {
+    fn voter(&self, is_cut_off: bool) -> Option<Voter<'a>> {
         let members = &self.members.0;
-        let owns =
-            |place: &usize| members[*place].own_entry().is_some_and(|line| !line.slots.is_empty());
-        let place = self.side(behind).into_iter().find(owns)?;
-        let master = &members[place];
-        let known = master.entries();
+        let has_slots =
+            |index: &usize| members[*index].own_entry().is_some_and(|entry| !entry.slots.is_empty());
+        let index = self.side(is_cut_off).into_iter().find(has_slots)?;
+        let master = &members[index];
+        let table = master.entries();
         let masters =
-            known.iter().filter(|line| line.flags.has(Flags::MASTER) && !line.slots.is_empty());
-        let near = |id| self.members.index_of(id).is_some_and(|other| self.reaches(place, other));
-        let (reached, lost): (Vec<_>, Vec<_>) = masters.partition(|line| near(line.id));
-        let (mine, id) = (master.own_entry()?, master.id?);
-        let first = mine.slots.ranges().first().map(|(first, _)| *first)?;
+            table.iter().filter(|entry| entry.flags.has(Flags::MASTER) && !entry.slots.is_empty());
+        let is_reachable = |id| self.members.index_of(id).is_some_and(|other| self.reaches(index, other));
+        let (reached, unreached): (Vec<_>, Vec<_>) = masters.partition(|entry| is_reachable(entry.id));
+        let (master_entry, id) = (master.own_entry()?, master.id?);
+        let first_slot = master_entry.slots.ranges().first().map(|(first_slot, _)| *first_slot)?;
         let successor = members.iter().find(|other| {
-            let newer = |line: &NodeTableEntry| {
-                mine.config_epoch < line.config_epoch && line.slots.contains(first)
+            let supersedes = |entry: &NodeTableEntry| {
+                master_entry.config_epoch < entry.config_epoch && entry.slots.contains(first_slot)
             };
-            other.id != Some(id) && other.is_responsive() && other.own_entry().is_some_and(newer)
+            other.id != Some(id) && other.is_responsive() && other.own_entry().is_some_and(supersedes)
         });
         Some(Voter {
             ix: master.ix,
             name: &master.name,
             refuses_commands: master.cluster_ok == Some(false),
-            master_count: (reached.len() + lost.len()) as u64,
+            master_count: (reached.len() + unreached.len()) as u64,
             reachable_masters: reached.len() as u64,
             successor: successor.map(|other| other.name.as_str()),
         })
@@ -95,68 +95,68 @@ impl<'a> PartitionExplainer<'a> {
         if self.partition.scope == Scope::Pair {
             return self.explain_pair();
         }
-        let behind =
+        let cut_off_names =
             self.members.0.iter().filter(|member| self.partition.cut_off.contains(&member.ix));
-        let behind: Vec<&str> = behind.map(|member| member.name.as_str()).collect();
-        let who = [("who", Arg::from(behind.join(", ")))];
-        let say = |id| text(self.lang, id, &who);
+        let cut_off_names: Vec<&str> = cut_off_names.map(|member| member.name.as_str()).collect();
+        let args = [("who", Arg::from(cut_off_names.join(", ")))];
+        let format_message = |id| text(self.lang, id, &args);
         match self.partition.effect {
             Some(PartitionEffect::Delay) => {
-                return (say("part-slow"), word(self.lang, "part-slow-why"));
+                return (format_message("part-slow"), word(self.lang, "part-slow-why"));
             }
             Some(PartitionEffect::PacketLoss) => {
-                return (say("part-lossy"), word(self.lang, "part-lossy-why"));
+                return (format_message("part-lossy"), word(self.lang, "part-lossy-why"));
             }
             Some(PartitionEffect::Block) | None => {}
         }
         match self.voter(true) {
             Some(master) => self.explain_masters(&master),
-            None => (say("part-replicas"), self.explain_replicas()),
+            None => (format_message("part-replicas"), self.explain_replicas()),
         }
     }
 
     /// Returns the title and explanation for the case that `master` is among the nodes that are cut off.
     fn explain_masters(&self, master: &Voter<'_>) -> (String, String) {
         let side = self.side(true);
-        let all = self.names(&side);
+        let side_names = self.names(&side);
         let mut args = master.args();
-        args.extend([("all", Arg::from(all)), ("count", side.len().into())]);
-        let say = |id| text(self.lang, id, &args);
+        args.extend([("all", Arg::from(side_names)), ("count", side.len().into())]);
+        let format_message = |id| text(self.lang, id, &args);
         if master.has_majority() {
-            let mut why = vec![say("part-majority-why")];
-            why.extend(self.explain_other_side(master));
-            return (say("part-majority"), why.join(" "));
+            let mut sentences = vec![format_message("part-majority-why")];
+            sentences.extend(self.explain_other_side(master));
+            return (format_message("part-majority"), sentences.join(" "));
         }
         let title = match (master.refuses_commands, side.len()) {
             (true, _) => "part-outvoted",
             (false, 1) => "part-alone",
             (false, _) => "part-unaware",
         };
-        let does = if master.refuses_commands { "part-refuses" } else { "part-serves-yet" };
-        let mut why = vec![say("part-reaches"), say(does)];
+        let behaviour_id = if master.refuses_commands { "part-refuses" } else { "part-serves-yet" };
+        let mut sentences = vec![format_message("part-reaches"), format_message(behaviour_id)];
         if master.successor.is_some() {
-            why.push(say("part-replaced"));
+            sentences.push(format_message("part-replaced"));
         }
-        why.extend(self.explain_other_side(master));
-        let together = |one: &usize| side.iter().all(|&other| self.reaches(*one, other));
-        if 1 < side.len() && side.iter().all(together) {
-            why.push(say("part-together"));
+        sentences.extend(self.explain_other_side(master));
+        let reaches_all = |one: &usize| side.iter().all(|&other| self.reaches(*one, other));
+        if 1 < side.len() && side.iter().all(reaches_all) {
+            sentences.push(format_message("part-together"));
         }
-        (say(title), why.join(" "))
+        (format_message(title), sentences.join(" "))
     }
 
     /// Explains why the side that is not cut off also refuses commands, if it does.
-    fn explain_other_side(&self, behind: &Voter<'_>) -> Option<String> {
+    fn explain_other_side(&self, cut_off_master: &Voter<'_>) -> Option<String> {
         let other = self.voter(false).filter(|other| other.refuses_commands)?;
         Some(if other.has_majority() {
-            text(self.lang, "part-others-wait", &behind.args())
+            text(self.lang, "part-others-wait", &cut_off_master.args())
         } else {
             text(self.lang, "part-others-few", &other.args())
         })
     }
 
-    fn names(&self, places: &[usize]) -> String {
-        let names: Vec<&str> = places.iter().map(|&at| self.members.0[at].name.as_str()).collect();
+    fn names(&self, indexes: &[usize]) -> String {
+        let names: Vec<&str> = indexes.iter().map(|&at| self.members.0[at].name.as_str()).collect();
         let Some((last, first)) = names.split_last().filter(|(_, first)| !first.is_empty()) else {
             return names.concat();
         };
@@ -170,43 +170,43 @@ impl<'a> PartitionExplainer<'a> {
 
     /// Returns the title and explanation for two servers that are separated only from each other.
     fn explain_pair(&self) -> (String, String) {
-        let place = |ix: &ContainerIx| self.members.0.iter().position(|member| member.ix == *ix);
-        let pair: Vec<usize> = self.partition.cut_off.iter().filter_map(place).collect();
-        let all = self.names(&pair);
+        let member_index = |ix: &ContainerIx| self.members.0.iter().position(|member| member.ix == *ix);
+        let pair: Vec<usize> = self.partition.cut_off.iter().filter_map(member_index).collect();
+        let pair_names = self.names(&pair);
         let mut others = self.side(false).into_iter();
         let is_only_fault = others.all(|other| pair.iter().all(|one| self.reaches(other, *one)));
-        let (title, why) = match self.partition.effect {
+        let (title, text_id) = match self.partition.effect {
             Some(PartitionEffect::Delay) => ("part-pair-slow", "part-slow-why"),
             Some(PartitionEffect::PacketLoss) => ("part-pair-lossy", "part-lossy-why"),
             Some(PartitionEffect::Block) | None if is_only_fault => ("part-pair", "part-pair-why"),
             Some(PartitionEffect::Block) | None => ("part-pair", "part-pair-more"),
         };
-        let mut description = word(self.lang, why);
-        let copied = |&replica: &usize| {
+        let mut description = word(self.lang, text_id);
+        let replication_pair = |&replica: &usize| {
             let master = self.members.master_of(&self.members.0[replica])?;
             pair.contains(&master).then_some((replica, master))
         };
         if title == "part-pair"
-            && let Some((replica, master)) = pair.iter().find_map(copied)
+            && let Some((replica, master)) = pair.iter().find_map(replication_pair)
         {
             let name = |at: usize| Arg::from(self.members.0[at].name.as_str());
             let args = [("replica", name(replica)), ("master", name(master))];
             description = format!("{description} {}", text(self.lang, "part-pair-copy", &args));
         }
-        (text(self.lang, title, &[("all", all.into())]), description)
+        (text(self.lang, title, &[("all", pair_names.into())]), description)
     }
 
     /// Returns the explanation for the case that no master with slots is cut off.
     fn explain_replicas(&self) -> String {
-        let served =
+        let is_all_served =
             self.run.world().availability().spans.iter().all(|s| s.status == SlotStatus::Served);
-        let id = if served { "part-replicas-why" } else { "part-replicas-useless" };
+        let id = if is_all_served { "part-replicas-why" } else { "part-replicas-useless" };
         let mut description = word(self.lang, id);
-        let stale = |place: usize| {
-            let master = self.members.master_of(&self.members.0[place]);
-            master.is_some_and(|at| self.members.0[at].is_responsive() && !self.reaches(place, at))
+        let is_stale = |index: usize| {
+            let master = self.members.master_of(&self.members.0[index]);
+            master.is_some_and(|at| self.members.0[at].is_responsive() && !self.reaches(index, at))
         };
-        if self.side(true).into_iter().any(stale) {
+        if self.side(true).into_iter().any(is_stale) {
             description = format!("{description} {}", word(self.lang, "part-stale"));
         }
         description
@@ -225,8 +225,8 @@ impl<'a> PartitionExplainer<'a> {
         }
         let Some(master) = self.voter(true) else { return Vec::new() };
         let world = self.run.world();
-        let beside = world.local_slot_status(master.ix);
-        let why = match (beside, master.successor) {
+        let local_status = world.local_slot_status(master.ix);
+        let text_id = match (local_status, master.successor) {
             (SlotStatus::Refused(_) | SlotStatus::Unowned, _) if master.has_majority() => "",
             (SlotStatus::Refused(_) | SlotStatus::Unowned, _) if master.refuses_commands => {
                 "beside-refused"
@@ -237,42 +237,42 @@ impl<'a> PartitionExplainer<'a> {
             (SlotStatus::Served, Some(_)) => "beside-lost",
             (SlotStatus::Served, None) => "beside-served",
         };
-        let mut all = vec![self.client_reply("beside-title", beside, why, &master, "")];
+        let mut replies = vec![self.client_reply("beside-title", local_status, text_id, &master, "")];
         if let Some(other) = self.voter(false).filter(|other| other.refuses_commands) {
-            let why = if other.has_majority() { "" } else { "beside-refused" };
-            all.push(self.client_reply(
+            let text_id = if other.has_majority() { "" } else { "beside-refused" };
+            replies.push(self.client_reply(
                 "beside-title",
                 world.local_slot_status(other.ix),
-                why,
+                text_id,
                 &other,
                 "",
             ));
         }
-        let service = world.availability();
+        let availability = world.availability();
         let first = self.members.get(master.ix).and_then(Member::own_entry);
         let first = first.and_then(|line| line.slots.ranges().first().map(|(first, _)| *first));
-        let here = first.map(|slot| *service.of(slot));
-        all.extend(here.map(|span| {
-            let new = span.owner.map(|ix| self.run.name_of(ix)).unwrap_or_default();
-            let why = match span.status {
+        let prompt_span = first.map(|slot| *availability.of(slot));
+        replies.extend(prompt_span.map(|span| {
+            let new_owner = span.owner.map(|ix| self.run.name_of(ix)).unwrap_or_default();
+            let text_id = match span.status {
                 SlotStatus::Silent(NoReplyReason::Partitioned) => "here-cut",
                 SlotStatus::Served if span.owner != Some(master.ix) => "here-new",
                 _ => "",
             };
-            self.client_reply("here-title", span.status, why, &master, &new)
+            self.client_reply("here-title", span.status, text_id, &master, &new_owner)
         }));
-        all
+        replies
     }
 
     fn client_reply(
         &self,
         title: &str,
         answer: SlotStatus,
-        why: &str,
+        text_id: &str,
         master: &Voter<'_>,
-        new: &str,
+        new_owner: &str,
     ) -> ClientReply {
-        let args = [("who", Arg::from(master.name)), ("new", new.into())];
+        let args = [("who", Arg::from(master.name)), ("new", new_owner.into())];
         ClientReply {
             title: text(self.lang, title, &args),
             answer: match answer {
@@ -282,7 +282,7 @@ impl<'a> PartitionExplainer<'a> {
                 SlotStatus::Unowned => "(error) CLUSTERDOWN Hash slot not served".into(),
             },
             is_error: answer != SlotStatus::Served,
-            text: if why.is_empty() { String::new() } else { text(self.lang, why, &args) },
+            text: if text_id.is_empty() { String::new() } else { text(self.lang, text_id, &args) },
         }
     }
 }

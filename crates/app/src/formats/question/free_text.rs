@@ -32,15 +32,15 @@ pub(super) fn readings(typed: &str, is_one_word: bool) -> Result<Vec<String>, Un
 /// The one word that is quoted, or else the one that is not a filler.
 fn only_word<'a>(words: &[&'a str]) -> Result<&'a str, UnclearAnswer> {
     let (data, prose): (Vec<&str>, Vec<&str>) = words.iter().partition(|it| is_data(it));
-    let around = split(&prose.join(" "));
-    if let ([word], false) = (words, has(&around, Meaning::Unknown)) {
-        return if around.iter().any(is_whole) { Err(UnclearAnswer::Indirect) } else { Ok(word) };
+    let prose_words = split(&prose.join(" "));
+    if let ([word], false) = (words, has(&prose_words, Meaning::Unknown)) {
+        return if prose_words.iter().any(is_whole) { Err(UnclearAnswer::Indirect) } else { Ok(word) };
     }
-    check_affirmative(&around)?;
-    if has(&around, Meaning::Or) || has(&around, Meaning::And) {
+    check_affirmative(&prose_words)?;
+    if has(&prose_words, Meaning::Or) || has(&prose_words, Meaning::And) {
         return Err(UnclearAnswer::Several);
     }
-    if has(&around, Meaning::Preposition) || has(&around, Meaning::Postposition) {
+    if has(&prose_words, Meaning::Preposition) || has(&prose_words, Meaning::Postposition) {
         return Err(UnclearAnswer::Indirect);
     }
     let is_quoted = data.iter().any(|it| it.starts_with(QUOTES));
@@ -60,6 +60,7 @@ fn is_whole(word: &Word) -> bool {
     word.text == "whole"
 }
 
+/// Whether a word is quoted, or has a digit, a brace, an inner colon or an underscore.
 fn is_data(word: &str) -> bool {
     word.starts_with(QUOTES)
         || word.trim_end_matches(':').contains(|c: char| c.is_ascii_digit() || "{}:_".contains(c))

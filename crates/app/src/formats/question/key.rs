@@ -1,7 +1,9 @@
 //! Judges typed answers, for the student's page and for grading.
 //!
-//! An answer is first parsed into a canonical form, and then compared. Parsing depends on the kind of the right answer
-//! but not on its value, so input that is rejected without using a try reveals nothing about that value.
+//! An answer is first parsed into a canonical form, and then compared. Parsing depends on the form of the right answer
+//! (its kind, or whether it is one word). Input that cannot be parsed is rejected without using a try.
+//!
+//! For example, the canonical form of `slots 0 to 5,460` is `0-5460`.
 
 mod legacy;
 
@@ -53,7 +55,7 @@ impl TypedQuestion {
     /// Its choices, or else the few values that its expression can have.
     pub(crate) fn options(&self) -> Vec<&str> {
         match &self.value {
-            Expression::Call(word, _) if self.choices.is_empty() => word.values.to_vec(),
+            Expression::Call(function, _) if self.choices.is_empty() => function.values.to_vec(),
             _ => self.choices.iter().map(String::as_str).collect(),
         }
     }
@@ -87,12 +89,12 @@ impl<'a> AnswerKey<'a> {
             if tries == 0 {
                 break;
             }
-            let named = self.read(text).ok().or_else(|| self.read_legacy(text));
+            let parsed = self.read(text).ok().or_else(|| self.read_legacy(text));
             // Older releases judge with `accepts` alone, so anything that it takes must stay right.
-            let is_right = self.accepts(text) || named.as_ref().is_some_and(|it| self.is_right(it));
-            let uses_try = named.is_some() && verdicts.iter().all(|it| it.canonical != named);
+            let is_right = self.accepts(text) || parsed.as_ref().is_some_and(|it| self.is_right(it));
+            let uses_try = parsed.is_some() && verdicts.iter().all(|it| it.canonical != parsed);
             tries -= usize::from(uses_try);
-            verdicts.push(Verdict { canonical: named, is_right, uses_try });
+            verdicts.push(Verdict { canonical: parsed, is_right, uses_try });
         }
         verdicts
     }
@@ -115,6 +117,7 @@ impl<'a> AnswerKey<'a> {
         }
     }
 
+    /// Parses a free text: the right answer if any reading matches it, or else the shortest reading.
     fn read_text(&self, text: &str) -> Result<String, UnclearAnswer> {
         let (expected, is_exact) =
             (self.expected.to_string(), matches!(self.expected, ExpectedAnswer::Exact(_)));
@@ -134,12 +137,14 @@ impl<'a> AnswerKey<'a> {
         Ok(if is_exact { shortest } else { normalized_answer(&shortest) })
     }
 
+    /// Whether the text, taken as a bare answer without any words around it, is right.
     fn accepts(&self, text: &str) -> bool {
         self.expected.accepts(text) == Some(true)
     }
 
-    fn is_right(&self, named: &str) -> bool {
-        self.accepts(named) || self.read(&self.expected.to_string()).is_ok_and(|it| it == named)
+    /// Whether an answer in canonical form, as `read` returns it, is right.
+    fn is_right(&self, canonical: &str) -> bool {
+        self.accepts(canonical) || self.read(&self.expected.to_string()).is_ok_and(|it| it == canonical)
     }
 
     /// Joins list items into canonical form. Their order matters unless the right answer is written with `and`.
@@ -166,9 +171,9 @@ impl<'a> AnswerKey<'a> {
 fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -> AnswerKind {
     let is_name = |kind, name: &str| servers.iter().any(|it| it.name_of(kind) == name);
     let items: Vec<&str> = text.split([',', ' ']).filter(|it| !["", "and"].contains(it)).collect();
-    let named = match &question.value {
-        Expression::Call(word, _) => {
-            word.result_name.filter(|it| text == NONE || is_name(*it, text))
+    let name_kind = match &question.value {
+        Expression::Call(function, _) => {
+            function.result_name.filter(|it| text == NONE || is_name(*it, text))
         }
         Expression::Literal(CheckValue::Text(_)) if !items.is_empty() => {
             [NameKind::Node, NameKind::Host, NameKind::Zone]
@@ -179,7 +184,7 @@ fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -
     };
     let is_range = |it: &&str| it.split('-').all(|it| it.parse::<u32>().is_ok());
     let is_option = |it: &&str| ExpectedAnswer::Text(text.into()).accepts(it) == Some(true);
-    match named {
+    match name_kind {
         Some(kind) if text == NONE || is_name(kind, text) => AnswerKind::Name(kind),
         Some(kind) => AnswerKind::Names(kind),
         None if question.options().iter().any(is_option) => AnswerKind::Option,

@@ -35,10 +35,10 @@ pub(crate) struct ServerNames {
 impl ServerNames {
     /// Every server of a cluster, running or not.
     #[inline(never)]
-    pub(crate) fn all(seen: &CheckContext<'_>) -> Vec<ServerNames> {
-        let (spec, hosts) = (seen.world.spec(), hosts_of(seen.world));
+    pub(crate) fn all(context: &CheckContext<'_>) -> Vec<ServerNames> {
+        let (spec, hosts) = (context.world.spec(), hosts_of(context.world));
         let servers = spec.servers().filter_map(|(ix, server)| {
-            let (container, node) = (spec.container(ix)?, seen.world.node(ix));
+            let (container, node) = (spec.container(ix)?, context.world.node(ix));
             let config = node.map_or(&server.config, |it| it.config());
             let network = spec.namespaces.get(usize::from(container.namespace.0))?;
             let host = hosts.iter().find(|it| it.servers.contains(&ix))?;
@@ -50,12 +50,12 @@ impl ServerNames {
             let ports =
                 [config.port, config.bus_port(), config.announce_port, config.announce_bus_port];
             Some(ServerNames {
-                name: (seen.name)(ix),
+                name: (context.name)(ix),
                 service: container.service.clone(),
                 container: container.name.clone(),
                 host: host.name.clone(),
                 zone: host.zone.clone(),
-                id: seen.world.node_id(ix).map(|it| it.to_string()).unwrap_or_default(),
+                id: context.world.node_id(ix).map(|it| it.to_string()).unwrap_or_default(),
                 addresses,
                 ports: published
                     .map(|it| it.host_port)
@@ -152,11 +152,11 @@ impl<'a> NameIndex<'a> {
         if key.is_empty() {
             return;
         }
-        let known = self.spellings.entry(key).or_insert((rank, Vec::new()));
-        if rank < known.0 {
-            *known = (rank, vec![name]);
-        } else if rank == known.0 {
-            known.1.push(name);
+        let entry = self.spellings.entry(key).or_insert((rank, Vec::new()));
+        if rank < entry.0 {
+            *entry = (rank, vec![name]);
+        } else if rank == entry.0 {
+            entry.1.push(name);
         }
     }
 
@@ -236,15 +236,16 @@ impl<'a> NameIndex<'a> {
         if is_label || self.lookup(std::slice::from_ref(&word)).is_some() {
             return Some(vec![word]);
         }
-        let ways: [Vec<&str>; 3] = [
+        let splits: [Vec<&str>; 3] = [
             text.split([':', '@']).collect(),
             text.split(['-', '_']).collect(),
             letters_and_number(text),
         ];
-        let pieces = ways.into_iter().find(|it| 1 < it.len())?;
+        let pieces = splits.into_iter().find(|it| 1 < it.len())?;
         Some(pieces.into_iter().map(|it| self.pieces(it)).collect::<Option<Vec<_>>>()?.concat())
     }
 
+    /// The names that these words spell, with the spelling's rank. One word may also be a node ID prefix.
     fn lookup(&self, words: &[Word]) -> Option<(Rank, Vec<&'a str>)> {
         if words.iter().any(|it| it.text.starts_with('-')) {
             return None;
@@ -341,11 +342,11 @@ fn letters_and_number(word: &str) -> Vec<&str> {
 
 /// Drops what follows the address in a line of `CLUSTER NODES`, which includes the ID of a replica's master.
 fn without_node_details(text: &str) -> String {
-    let (mut kept, mut words) = (Vec::<&str>::new(), text.split_whitespace().peekable());
+    let (mut kept_words, mut words) = (Vec::<&str>::new(), text.split_whitespace().peekable());
     while let Some(word) = words.next() {
         let is_flags = word.split(',').any(|it| it == "master" || it == "slave");
         let is_master_id = |it: &&str| *it == "-" || it.len() == 40;
-        let follows_address = kept.last().is_some_and(|it| it.contains('@'));
+        let follows_address = kept_words.last().is_some_and(|it| it.contains('@'));
         if is_flags && follows_address && words.next_if(is_master_id).is_some() {
             let is_detail = |it: &&str| {
                 it.ends_with("connected")
@@ -354,8 +355,8 @@ fn without_node_details(text: &str) -> String {
             };
             while words.next_if(is_detail).is_some() {}
         } else {
-            kept.push(word);
+            kept_words.push(word);
         }
     }
-    kept.join(" ")
+    kept_words.join(" ")
 }

@@ -12,31 +12,31 @@ pub(super) fn number(text: &str) -> Result<i64, UnclearAnswer> {
     if words.windows(3).any(is_calculation) {
         return Err(UnclearAnswer::Several);
     }
-    let found = words.iter().filter_map(|word| match digits(&word.text) {
+    let numbers = words.iter().filter_map(|word| match digits(&word.text) {
         _ if word.meaning == Meaning::Ordinal => None,
         "none" => Some("0"),
         text => is_numeric(text).then(|| text.strip_suffix(".0").unwrap_or(text)),
     });
-    single(found)?.parse().map_err(|_| UnclearAnswer::Nothing)
+    single(numbers)?.parse().map_err(|_| UnclearAnswer::Nothing)
 }
 
 /// Each number and range in a text, such as `0-5460` for `slots 0 to 5,460`.
 pub(super) fn ranges(text: &str) -> Result<Vec<String>, UnclearAnswer> {
-    let (mut found, mut is_open) = (Vec::<String>::new(), false);
+    let (mut items, mut is_range_open) = (Vec::<String>::new(), false);
     for word in result_words(text)? {
         let text = digits(&word.text).replace("..", "-");
         if is_numeric(&text) && word.meaning != Meaning::Ordinal {
-            match found.last_mut().filter(|it| !it.contains('-')) {
-                Some(last) if is_open || text.starts_with('-') => {
+            match items.last_mut().filter(|it| !it.contains('-')) {
+                Some(last) if is_range_open || text.starts_with('-') => {
                     *last = format!("{last}-{}", text.trim_start_matches('-'));
                 }
-                _ => found.push(text),
+                _ => items.push(text),
             }
-            is_open = false;
+            is_range_open = false;
         }
-        is_open |= word.meaning == Meaning::To;
+        is_range_open |= word.meaning == Meaning::To;
     }
-    if found.is_empty() { Err(UnclearAnswer::Nothing) } else { Ok(found) }
+    if items.is_empty() { Err(UnclearAnswer::Nothing) } else { Ok(items) }
 }
 
 /// The one duration in a text, in microseconds. Every number needs a unit.
@@ -45,7 +45,7 @@ pub(super) fn duration(text: &str) -> Result<u64, UnclearAnswer> {
     let words = result_words(
         &text.to_lowercase().replace("seconds", "second").replace("second", "seconds"),
     )?;
-    let found = words.iter().enumerate().filter_map(|(at, word)| {
+    let durations = words.iter().enumerate().filter_map(|(at, word)| {
         let number = word.text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
         let unit = match &word.text[number.len()..] {
             "" => words.get(at + 1).map_or(String::new(), |it| it.text.clone()),
@@ -53,7 +53,7 @@ pub(super) fn duration(text: &str) -> Result<u64, UnclearAnswer> {
         };
         is_numeric(number).then(|| parse_duration(&format!("{number}{unit}")))
     });
-    single(found)?.ok_or(UnclearAnswer::Nothing)
+    single(durations)?.ok_or(UnclearAnswer::Nothing)
 }
 
 /// The words after the last `=` that is followed by a number, or all words if there is none. A spelled-out number

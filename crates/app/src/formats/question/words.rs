@@ -164,8 +164,8 @@ fn join_phrase(text: &str, phrase: &str, joined: &str) -> String {
     let mut pieces = text.split(phrase);
     let first = pieces.next().unwrap_or_default().to_owned();
     pieces.fold(first, |all, rest| {
-        let goes_on = rest.starts_with(|c: char| c.is_ascii_alphanumeric() || "-_".contains(c));
-        all + if goes_on { phrase } else { joined } + rest
+        let ends_inside_word = rest.starts_with(|c: char| c.is_ascii_alphanumeric() || "-_".contains(c));
+        all + if ends_inside_word { phrase } else { joined } + rest
     })
 }
 
@@ -234,14 +234,15 @@ fn ascii_word_len(text: &str) -> usize {
 fn segments(mut rest: &str) -> Option<Vec<Word>> {
     let mut words = Vec::new();
     while !rest.is_empty() {
-        let fitting = VOCABULARY.iter().filter(|it| rest.starts_with(&it.spelling));
-        let entry = fitting.max_by_key(|it| it.spelling.len())?;
+        let prefixes = VOCABULARY.iter().filter(|it| rest.starts_with(&it.spelling));
+        let entry = prefixes.max_by_key(|it| it.spelling.len())?;
         words.push(entry.word.clone());
         rest = &rest[entry.spelling.len()..];
     }
     Some(words)
 }
 
+/// A word that is not in the vocabulary. It has the meaning of a stem that it contains, if any.
 fn unknown_word(text: &str) -> Word {
     let stem = VOCABULARY.iter().find(|it| it.is_stem && text.contains(&it.spelling));
     Word { text: text.into(), meaning: stem.map_or(Meaning::Plain, |it| it.word.meaning) }

@@ -34,6 +34,7 @@ impl Formula<'_> {
         LessonError::new(self.line, id)
     }
 
+    /// Consumes the next token if it is this name or symbol, and returns whether it was.
     fn eat(&mut self, word: &str) -> bool {
         let is_next = match self.rest.first() {
             Some(ExpressionToken::Name(name)) => name == word,
@@ -44,6 +45,7 @@ impl Formula<'_> {
         is_next
     }
 
+    /// Evaluates an expression whose operators are at index `level` of `OPERATORS` or later.
     fn binary(&mut self, level: usize) -> Result<CheckValue, LessonError> {
         let Some(operators) = OPERATORS.get(level) else { return self.term() };
         let mut left = self.binary(level + 1)?;
@@ -60,12 +62,12 @@ impl Formula<'_> {
         operator: &str,
         b: &CheckValue,
     ) -> Result<CheckValue, LessonError> {
-        let shown = |value: &CheckValue| match value {
+        let display = |value: &CheckValue| match value {
             Text(text) => format!("\"{text}\""),
             _ => value.to_plain(),
         };
         compute(a, operator, b).ok_or_else(|| {
-            let found = format!("{} {operator} {}", shown(a), shown(b));
+            let found = format!("{} {operator} {}", display(a), display(b));
             self.error("wrong-values-operands").with("found", found)
         })
     }

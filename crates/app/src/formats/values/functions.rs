@@ -83,6 +83,7 @@ fn nth<T: Clone>(list: &[T], index: i64) -> Option<T> {
     list.get(usize::try_from(index).ok()?.checked_sub(1)?).cloned()
 }
 
+/// The first and last slot of each master. `None` if `masters` is not a number up to `MAX_MASTERS`.
 fn ranges(masters: &CheckValue) -> Option<Vec<(u32, u32)>> {
     let Number(masters) = masters else { return None };
     usize::try_from(*masters).ok().filter(|it| *it <= MAX_MASTERS).map(slot_ranges)

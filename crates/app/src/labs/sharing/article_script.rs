@@ -35,20 +35,20 @@ pub(crate) fn lines(script: &str, lang: Lang) -> Result<Vec<LessonLine>, String>
 
 /// Splits a text at an ASCII `separator`, except inside a quoted argument.
 pub(super) fn split_unquoted(line: &str, separator: char) -> Vec<&str> {
-    let (mut all, mut start, mut quoted_until) = (Vec::new(), 0, 0);
+    let (mut pieces, mut start, mut quoted_until) = (Vec::new(), 0, 0);
     for (at, letter) in line.char_indices() {
         if at < quoted_until {
             continue;
         }
         if letter == separator {
-            all.push(&line[start..at]);
+            pieces.push(&line[start..at]);
             start = at + 1;
         } else if line[..at].ends_with(' ') {
             quoted_until = at + quoted_length(&line[at..]).unwrap_or(0);
         }
     }
-    all.push(&line[start..]);
-    all
+    pieces.push(&line[start..]);
+    pieces
 }
 
 /// The length of the quoted argument with which `text` begins.

@@ -17,8 +17,8 @@ pub(crate) struct EmbedDraft {
 }
 
 impl EmbedDraft {
-    pub(crate) fn restore(kept: &BrowserState) -> EmbedDraft {
-        EmbedDraft { stored: kept.local_storage.get(STORAGE_KEY).cloned() }
+    pub(crate) fn restore(browser: &BrowserState) -> EmbedDraft {
+        EmbedDraft { stored: browser.local_storage.get(STORAGE_KEY).cloned() }
     }
 
     /// Fills in the stored fields, once, if they were entered for this lab.

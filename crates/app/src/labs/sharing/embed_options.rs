@@ -36,7 +36,7 @@ pub struct Embedding {
 }
 
 impl Embedding {
-    /// `steps` enables the introductory steps. They are unwanted if they would lead away from what the author did.
+    /// `shows_steps` enables the introductory steps. They are unwanted if they lead away from what the author did.
     pub(crate) fn new(lang: Lang, shows_steps: bool) -> Embedding {
         let article = Article { lang: Some(lang), shows_steps, ..Article::default() };
         Embedding {
@@ -84,7 +84,7 @@ impl Embedding {
                 }
                 (article.at, article.lesson) = (String::new(), name);
             }
-            EmbedMessage::SetLoadWhen(launch) => self.load_when = Some(launch),
+            EmbedMessage::SetLoadWhen(when) => self.load_when = Some(when),
             EmbedMessage::Control(control) if article.hidden_controls.contains(&control) => {
                 article.hidden_controls.retain(|other| *other != control);
             }
@@ -109,7 +109,7 @@ pub(crate) struct FigureContent {
     pub(crate) options: Vec<(&'static str, String)>,
     /// Whether the run comes from a link, because no readable options give it.
     pub(crate) needs_link: bool,
-    /// The alternative text of its still.
+    /// The alternative text of its still image.
     pub(crate) description: String,
     /// What the live figure's caption says before any press, if it has no task.
     pub(crate) caption: String,

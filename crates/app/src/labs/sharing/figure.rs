@@ -100,18 +100,18 @@ pub(crate) fn sends_commands(buttons: &[FigureButton]) -> bool {
 #[inline(never)]
 pub(crate) fn parse_buttons(option: &str, lang: Lang) -> Result<Vec<FigureButton>, String> {
     let option = option.trim().trim_matches('|');
-    let mut found: Vec<(&str, String)> = Vec::new();
+    let mut labelled_scripts: Vec<(&str, String)> = Vec::new();
     for piece in
         article_script::split_unquoted(option, '|').into_iter().filter(|_| !option.is_empty())
     {
-        match (split_label(piece), found.last_mut()) {
-            (Some((label, script)), _) => found.push((label, script.to_owned())),
+        match (split_label(piece), labelled_scripts.last_mut()) {
+            (Some((label, script)), _) => labelled_scripts.push((label, script.to_owned())),
             // This bar belongs to the script, as in `partition A | B`.
             (None, Some((_, script))) => script.extend(["|", piece]),
             (None, None) => return Err(error(lang, "figure-no-label", piece)),
         }
     }
-    if BUTTON_IDS.len() < found.len() {
+    if BUTTON_IDS.len() < labelled_scripts.len() {
         return Err(text(lang, "figure-too-many-buttons", &[("limit", BUTTON_IDS.len().into())]));
     }
     let button = |(label, script): (&str, String)| {
@@ -124,7 +124,7 @@ pub(crate) fn parse_buttons(option: &str, lang: Lang) -> Result<Vec<FigureButton
             _ => Ok(FigureButton { label, lines }),
         }
     };
-    found.into_iter().map(button).collect()
+    labelled_scripts.into_iter().map(button).collect()
 }
 
 /// A label ends at the first colon before a space, and has no semicolon.

@@ -34,17 +34,17 @@ impl Run {
 
 /// A recording up to the run's cursor, with its fingerprint, files, language and open panels.
 pub(crate) fn of(run: &Run, lab_name: &str, files: &Files, page: &Page) -> Recording {
-    let ready = labs::find_unmodified(files);
-    let setting = RecordingContext {
+    let built_in = labs::find_unmodified(files);
+    let run_context = RecordingContext {
         name: lab_name.to_owned(),
-        built_in_lab: ready.map(|ready| ready.name.to_owned()).unwrap_or_default(),
-        files: if ready.is_some() { Files::new() } else { files.clone() },
+        built_in_lab: built_in.map(|built_in| built_in.name.to_owned()).unwrap_or_default(),
+        files: if built_in.is_some() { Files::new() } else { files.clone() },
         lang: page.lang.tag().into(),
         panels: page.panels(),
     };
     Recording {
         fingerprint: Some(fingerprint(run.world(), &[])),
-        context: Some(Box::new(setting)),
+        context: Some(Box::new(run_context)),
         ..run.with_clock_zero(run.timeline().recording())
     }
 }

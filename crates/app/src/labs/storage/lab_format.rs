@@ -63,7 +63,7 @@ impl Lab {
         };
         match self.name_ordinal {
             0 => name,
-            before => format!("{name} ({})", before + 1),
+            earlier_count => format!("{name} ({})", earlier_count + 1),
         }
     }
     /// Whether the user has changed anything in it. An unused lab equals a fresh one, and is not listed.

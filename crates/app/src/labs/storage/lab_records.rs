@@ -42,14 +42,14 @@ impl SavedRecord for SavedLab {
         Ok(SavedLab { lab, deleted_at })
     }
     fn newer_part(&self) -> Option<u32> {
-        let newer = |text: &str, newest: u32| {
+        let newer_version = |text: &str, newest: u32| {
             split_version(text).map(|(version, _)| version).filter(|version| newest < *version)
         };
         let in_run = |run: &SavedRun| {
             let link = run.link.strip_prefix(URL_PREFIX).unwrap_or_default();
-            newer(link, LINK_VERSION).or(newer(&run.branches, Branches::VERSION))
+            newer_version(link, LINK_VERSION).or(newer_version(&run.branches, Branches::VERSION))
         };
-        newer(&self.lab.undo_history, UndoHistory::VERSION).or(self
+        newer_version(&self.lab.undo_history, UndoHistory::VERSION).or(self
             .lab
             .runs
             .iter()
@@ -71,7 +71,7 @@ pub(crate) fn has_same_work(one: &Lab, other: &Lab) -> bool {
     let actions = |run: &SavedRun| Recording::read(&run.link).ok().map(|it| (it.seed, it.actions));
     let is_same_run = |(a, b): (&SavedRun, &SavedRun)| {
         a.branches == b.branches
-            && (a.link == b.link || actions(a).is_some_and(|own| Some(own) == actions(b)))
+            && (a.link == b.link || actions(a).is_some_and(|recorded| Some(recorded) == actions(b)))
     };
     (&one.name, &one.files, one.runs.len()) == (&other.name, &other.files, other.runs.len())
         && one.runs.iter().zip(&other.runs).all(is_same_run)
@@ -92,14 +92,14 @@ impl Storage {
     /// The labs whose copies changed since `before`; None for one that was removed.
     pub(crate) fn changed_labs(&mut self, before: &LabCopies) -> Vec<(LabId, Option<SavedLab>)> {
         loop {
-            let now = self.lab_copies();
+            let current = self.lab_copies();
             let mut changed: Vec<(LabId, Option<SavedLab>)> = Vec::new();
-            for (id, copy) in now.iter().filter(|(id, copy)| before.get(id) != Some(copy)) {
+            for (id, copy) in current.iter().filter(|(id, copy)| before.get(id) != Some(copy)) {
                 changed.push((*id, self.read(&copy.key)));
             }
             // A copy that turns out to be damaged gives up its id, so the ids are assigned again.
             if changed.iter().all(|(_, saved)| saved.is_some()) {
-                let removed = before.keys().filter(|id| !now.contains_key(id));
+                let removed = before.keys().filter(|id| !current.contains_key(id));
                 changed.extend(removed.map(|id| (*id, None)));
                 break changed;
             }

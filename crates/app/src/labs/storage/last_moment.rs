@@ -27,14 +27,14 @@ struct ShownMoment {
 /// The effect that stores the run's cursor time.
 pub(crate) fn save_effect(run: &Run, run_ref: RunRef) -> Effect {
     let at = run.world().now().micros_since(run.start());
-    let shown = ShownMoment { run_ref, action_count: run.user_actions(), at };
-    Effect::SetTabValue { key: KEY.into(), value: serde_json::to_string(&shown).ok() }
+    let moment = ShownMoment { run_ref, action_count: run.user_actions(), at };
+    Effect::SetTabValue { key: KEY.into(), value: serde_json::to_string(&moment).ok() }
 }
 
 /// Makes the saved run open at the noted time, if there is a valid note for it.
-pub(crate) fn restore(lab_store: &mut LabStore, kept: &BrowserState) {
+pub(crate) fn restore(lab_store: &mut LabStore, browser: &BrowserState) {
     let Some(ShownMoment { run_ref, action_count, at }) =
-        kept.session_storage.get(KEY).and_then(|it| from_json(it).ok())
+        browser.session_storage.get(KEY).and_then(|it| from_json(it).ok())
     else {
         return;
     };

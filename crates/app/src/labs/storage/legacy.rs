@@ -40,7 +40,7 @@ pub(super) fn stored_value(key: &str, text: String) -> Option<StoredValue> {
 /// The lab under `key`, and when it was deleted if it is in the trash.
 pub(super) fn lab(key: &str, text: &str) -> serde_json::Result<(Lab, Option<u64>)> {
     if key == "files" {
-        // This key holds one project and no runs; an empty one means the ready lab.
+        // This key holds one project and no runs; an empty one means the first built-in lab.
         let files: Files = from_json(text)?;
         let files = if files.is_empty() { labs::LABS[0].files() } else { files };
         return Ok((Lab { files, ..Lab::default() }, None));
@@ -49,8 +49,8 @@ pub(super) fn lab(key: &str, text: &str) -> serde_json::Result<(Lab, Option<u64>
     if lab == Lab::default() {
         return Err(serde_json::Error::missing_field("files"));
     }
-    let deleted = key.starts_with("gone.").then_some(lab.date);
-    Ok((lab, deleted))
+    let deleted_at = key.starts_with("gone.").then_some(lab.date);
+    Ok((lab, deleted_at))
 }
 
 /// What a user changed in a version 1 lab. Slotlab 0.1.0 rewrites its dates at each visit, which is no change.

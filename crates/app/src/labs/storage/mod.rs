@@ -143,16 +143,16 @@ impl Storage {
     /// The record under a key. One that does not parse, or has a newer part, is listed as unreadable from now on.
     pub(crate) fn read<T: SavedRecord>(&mut self, key: &str) -> Option<T> {
         let entry = self.entries.get_mut(key)?;
-        let read = match entry.header.version {
+        let parsed = match entry.header.version {
             _ if entry.is_legacy => T::read_legacy(key, &entry.text),
             version if version < T::KIND.version() => T::read_older(version, &entry.text),
             _ => data(&entry.text),
         };
-        entry.error = match &read {
+        entry.error = match &parsed {
             Ok(record) => record.newer_part().map(ReadError::NewerVersion),
             Err(error) => Some(ReadError::Damaged(error.to_string())),
         };
-        read.ok().filter(|_| entry.error.is_none())
+        parsed.ok().filter(|_| entry.error.is_none())
     }
     /// The keys that cannot be opened, with the reason.
     pub(crate) fn unreadable(&self) -> Vec<(&str, &ReadError)> {
@@ -204,9 +204,9 @@ impl Storage {
     pub(crate) fn import_unreadable(&mut self, key: &str, text: &str) -> Option<StorageWrite> {
         let record = key.strip_prefix(PREFIX).and_then(|rest| rest.rsplit_once('.'));
         let record = record.map_or_else(|| format!("unknown.{key}"), |(record, _)| record.into());
-        let copy = format!("{PREFIX}{record}.{:x}", checksum(text));
-        let is_here = [key, &copy].iter().any(|key| self.text(key) == Some(text));
-        (!is_here).then(|| self.add(copy, text.to_owned()))
+        let copy_key = format!("{PREFIX}{record}.{:x}", checksum(text));
+        let is_stored = [key, &copy_key].iter().any(|key| self.text(key) == Some(text));
+        (!is_stored).then(|| self.add(copy_key, text.to_owned()))
     }
     fn add(&mut self, key: String, text: String) -> StorageWrite {
         let entry = StoredValue::new(&key, text).expect("the key is a record's");
@@ -274,6 +274,7 @@ impl Storage {
             confirm: self.unsaved.contains(key),
         }
     }
+    /// The key to remove, with the checksum of its text if it is not this tab's own key.
     fn remove_effect(&self, key: &str) -> Option<(String, Option<u64>)> {
         let text = &self.entries.get(key)?.text;
         Some((key.to_owned(), (!self.is_own(key)).then(|| checksum(text))))
@@ -292,16 +293,16 @@ impl Storage {
     }
     /// The readable ones among these keys and what they replace, each with its revision.
     fn with_ancestors<'a>(&self, keys: impl Iterator<Item = &'a String>) -> BTreeMap<String, u64> {
-        let mut found = BTreeMap::new();
+        let mut revisions = BTreeMap::new();
         for key in keys {
             let Some(entry) = self.entries.get(key).filter(|it| it.error.is_none()) else {
                 continue;
             };
             for key in self.ancestors(entry).chain([key.as_str()]) {
-                found.insert(key.to_owned(), self.entries[key].revision);
+                revisions.insert(key.to_owned(), self.entries[key].revision);
             }
         }
-        found
+        revisions
     }
     /// A copy that turned out to be damaged replaces nothing.
     fn replaced(&self) -> BTreeSet<&str> {

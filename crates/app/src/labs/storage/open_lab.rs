@@ -28,14 +28,14 @@ pub(crate) const MAX_ACTIONS: usize = 20_000;
 pub(crate) fn to_saved_run(run: &Run, number: u32, date: u64) -> Option<SavedRun> {
     let count = run.timeline().actions().len();
     let now = run.world().now();
-    let others = run.timeline().branches();
+    let other_branches = run.timeline().branches();
     // If the other branches have too many actions, only this branch is saved, and the undo history starts afresh.
-    let fit = others.as_ref().is_none_or(|others| count + others.actions() <= MAX_ACTIONS);
+    let branches_fit = other_branches.as_ref().is_none_or(|other_branches| count + other_branches.actions() <= MAX_ACTIONS);
     (count <= MAX_ACTIONS).then(|| SavedRun {
-        branches: others.filter(|_| fit).map(|others| others.to_text()).unwrap_or_default(),
-        undone_branches: if fit { run.undone_branches.clone() } else { BTreeSet::new() },
-        branch_numbers: if fit { run.branch_numbers.clone() } else { Vec::new() },
-        instance_id: if fit { run.instance_id() } else { 0 },
+        branches: other_branches.filter(|_| branches_fit).map(|other_branches| other_branches.to_text()).unwrap_or_default(),
+        undone_branches: if branches_fit { run.undone_branches.clone() } else { BTreeSet::new() },
+        branch_numbers: if branches_fit { run.branch_numbers.clone() } else { Vec::new() },
+        instance_id: if branches_fit { run.instance_id() } else { 0 },
         number,
         link: run.whole_recording().to_link(),
         at: now.micros_since(run.start()),

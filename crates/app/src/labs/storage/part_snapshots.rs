@@ -17,8 +17,8 @@ const MAX_BYTES: usize = 1_000_000;
 pub(crate) struct PartSnapshots(BTreeMap<String, String>);
 
 impl PartSnapshots {
-    pub(crate) fn restore(kept: &BrowserState) -> PartSnapshots {
-        let mut snapshots = kept.session_storage.clone();
+    pub(crate) fn restore(browser: &BrowserState) -> PartSnapshots {
+        let mut snapshots = browser.session_storage.clone();
         snapshots.retain(|key, _| key.starts_with(KEY_PREFIX));
         PartSnapshots(snapshots)
     }

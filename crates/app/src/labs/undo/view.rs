@@ -17,32 +17,32 @@ use slotlab_ui_protocol::messages::{Message, PlaybackMessage, UndoMessage};
 
 /// Undo and redo of a session.
 pub(crate) fn draw(session: &Session) -> Undo {
-    let said = |action: Option<&UserAction>| action.map(|action| describe_action(session, action));
-    let undo = several_actions(session).or_else(|| said(session.undo.history.last()));
-    let redo = said(session.undo.history.next());
+    let describe = |action: Option<&UserAction>| action.map(|action| describe_action(session, action));
+    let undo = several_actions(session).or_else(|| describe(session.undo.history.last()));
+    let redo = describe(session.undo.history.next());
     let toast = toast(session, undo.as_deref(), redo.as_deref());
-    let replay = || word(session.page.lang, "card-replay");
-    let is_open = session.simulation.replays.comparison.is_some();
+    let replay_label = || word(session.page.lang, "card-replay");
+    let is_replay_open = session.simulation.replays.comparison.is_some();
     let redo =
-        session.simulation.replays.undone.last().map(|_| replay()).or(redo.filter(|_| !is_open));
+        session.simulation.replays.undone.last().map(|_| replay_label()).or(redo.filter(|_| !is_replay_open));
     let (steps, depth) = (&session.undo.history.page_steps, session.undo_depth());
-    let named = |step| page_step(session.page.lang, step);
+    let describe_step = |step| page_step(session.page.lang, step);
     Undo {
-        undo: steps.last(depth).map(named).or(is_open.then(replay)).or(undo),
-        redo: steps.next(depth).map(named).or(redo),
+        undo: steps.last(depth).map(describe_step).or(is_replay_open.then(replay_label)).or(undo),
+        redo: steps.next(depth).map(describe_step).or(redo),
         toast,
     }
 }
 
 /// The feedback for the last action besides its effect on the run: a note about a new branch, or else a confirmation.
 pub(crate) fn action_feedback(session: &Session, undo: &Undo) -> (Option<String>, String) {
-    let (past, description) =
+    let (undo_history, description) =
         (&session.undo.history, undo.toast.as_ref().map(|it| it.text.clone()));
     let changes_run =
-        matches!(past.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }));
-    match past.toast() {
+        matches!(undo_history.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }));
+    match undo_history.toast() {
         Some(UndoToast::Forked(_)) => (description, String::new()),
-        Some(UndoToast::Done) if past.forked_from().or(past.undone_branch()).is_some() => {
+        Some(UndoToast::Done) if undo_history.forked_from().or(undo_history.undone_branch()).is_some() => {
             (description, String::new())
         }
         Some(UndoToast::Done) if changes_run => (None, String::new()),
@@ -69,7 +69,7 @@ fn page_step(lang: Lang, step: &PageStep) -> String {
 /// A sentence that describes a user action.
 fn describe_action(session: &Session, action: &UserAction) -> String {
     let lang = session.page.lang;
-    let on = |id: &str, name: &str| text(lang, id, &[("name", name.into())]);
+    let with_name = |id: &str, name: &str| text(lang, id, &[("name", name.into())]);
     match action {
         UserAction::RunAction(entry) => {
             let run = session.run.as_ref();
@@ -77,12 +77,12 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
                 .unwrap_or_else(|| word(lang, "action-before"))
         }
         UserAction::MovedSlots { slots: (first, last), to } => {
-            let who = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
+            let target_name = session.run.as_ref().map(|run| run.name_of(*to)).unwrap_or_default();
             let args = [
                 ("first", u64::from(*first).into()),
                 ("last", u64::from(*last).into()),
                 ("count", u64::from(last - first + 1).into()),
-                ("who", who.into()),
+                ("who", target_name.into()),
             ];
             text(lang, "action-slots", &args)
         }
@@ -95,20 +95,20 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
             let number = session.run.as_ref().map_or(0, |run| run.number_of(*branch));
             text(lang, "action-switched", &[("number", number.into())])
         }
-        UserAction::EditedFile(file) => on("action-edited", file),
-        UserAction::CreatedFile(file) => on("action-made", file),
+        UserAction::EditedFile(file) => with_name("action-edited", file),
+        UserAction::CreatedFile(file) => with_name("action-made", file),
         UserAction::MovedFile(from, to) => {
             text(lang, "action-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
         }
-        UserAction::DeletedFile(file) => on("action-removed", file),
+        UserAction::DeletedFile(file) => with_name("action-removed", file),
         UserAction::AddedFiles(count) => text(lang, "action-joined", &[("count", (*count).into())]),
         UserAction::SyncedConfigs(count) => {
             text(lang, "action-spread", &[("count", (*count).into())])
         }
-        UserAction::RenamedLab(name) => on("action-named", name),
-        UserAction::DeletedLab(name) => on("action-deleted", name),
-        UserAction::CopiedLab(name) => on("action-copied", name),
-        UserAction::RestoredLab(name) => on("action-restored", name),
+        UserAction::RenamedLab(name) => with_name("action-named", name),
+        UserAction::DeletedLab(name) => with_name("action-deleted", name),
+        UserAction::CopiedLab(name) => with_name("action-copied", name),
+        UserAction::RestoredLab(name) => with_name("action-restored", name),
     }
 }
 
@@ -132,21 +132,21 @@ fn describe_run_action(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
 
 fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<Toast> {
     let lang = session.page.lang;
-    let parted = done.and_then(|done| describe_fork(session, done));
-    let done = parted.as_deref().or(done);
+    let fork_text = done.and_then(|done| describe_fork(session, done));
+    let done = fork_text.as_deref().or(done);
     // The greeting of a shared run already says that another lab is open, and links back.
-    if session.sharing.shared_run.as_ref().is_some_and(|guest| guest.shows_notice) {
+    if session.sharing.shared_run.as_ref().is_some_and(|shared| shared.shows_notice) {
         return None;
     }
-    let still = session.waits_for_play();
+    let is_paused = session.waits_for_play();
     match session.undo.history.toast()? {
-        UndoToast::Done if still && session.undo.history.needs_time() => {
+        UndoToast::Done if is_paused && session.undo.history.needs_time() => {
             Some(play_toast(lang, text(lang, "toast-still", &[("deed", done?.into())])))
         }
         UndoToast::Forked(branch) => {
             let number = session.run.as_ref()?.number_of(branch);
-            let on = |id| text(lang, id, &[("number", number.into())]);
-            let (description, button) = (on("toast-parted"), on("toast-to-run"));
+            let with_number = |id| text(lang, id, &[("number", number.into())]);
+            let (description, button) = (with_number("toast-parted"), with_number("toast-to-run"));
             Some(Toast {
                 text: description,
                 button,
@@ -155,10 +155,10 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
             })
         }
         UndoToast::SentWhilePaused => {
-            (still && session.is_busy()).then(|| play_toast(lang, word(lang, "toast-asked-still")))
+            (is_paused && session.is_busy()).then(|| play_toast(lang, word(lang, "toast-asked-still")))
         }
         // Always announce a new branch, however small the action.
-        UndoToast::Done if parted.is_some() || deserves_toast(session.undo.history.last()?) => {
+        UndoToast::Done if fork_text.is_some() || deserves_toast(session.undo.history.last()?) => {
             Some(undo(lang, done?.to_owned()))
         }
         UndoToast::Done => None,
@@ -172,7 +172,7 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
                 msg: Message::Undo(UndoMessage::Redo),
             })
         }
-        UndoToast::SlotsMoved(arrival) => Some(slots_moved_toast(session, &arrival)),
+        UndoToast::SlotsMoved(migration) => Some(slots_moved_toast(session, &migration)),
         UndoToast::Redone => {
             Some(undo(lang, text(lang, "toast-redone", &[("deed", done?.into())])))
         }
@@ -181,13 +181,13 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
 
 /// A step keeps only its main action, but one press may have started several nodes or run several commands.
 fn several_actions(session: &Session) -> Option<String> {
-    let (past, run) = (&session.undo.history, session.run.as_ref()?);
+    let (undo_history, run) = (&session.undo.history, session.run.as_ref()?);
     let (UserAction::RunAction(main), Transition::RevertSince(mark)) =
-        (past.last()?, past.undo_transition()?)
+        (undo_history.last()?, undo_history.undo_transition()?)
     else {
         return None;
     };
-    let started = |entry: &Entry| match entry.action()? {
+    let started_node = |entry: &Entry| match entry.action()? {
         Action::Start(ix) => Some(run.name_of(*ix)),
         _ => None,
     };
@@ -202,8 +202,8 @@ fn several_actions(session: &Session) -> Option<String> {
     if is_command(main) && 1 < count {
         return Some(text(lang, "toast-commands", &[("count", count.into())]));
     }
-    started(main)?;
-    let names: Vec<_> = actions.into_iter().filter_map(started).collect();
+    started_node(main)?;
+    let names: Vec<_> = actions.into_iter().filter_map(started_node).collect();
     match names.len() {
         0 | 1 => None,
         2..=4 => Some(text(lang, "did-start", &[("who", names.join(", ").into())])),
@@ -213,9 +213,9 @@ fn several_actions(session: &Session) -> Option<String> {
 
 /// The action's description, with the branch that keeps what came after it or was undone before it.
 fn describe_fork(session: &Session, done: &str) -> Option<String> {
-    let (past, run) = (&session.undo.history, session.run.as_ref()?);
-    let after = past.forked_from().map(|branch| ("action-parted", branch));
-    let (id, branch) = after.or_else(|| Some(("action-kept", past.undone_branch()?)))?;
+    let (undo_history, run) = (&session.undo.history, session.run.as_ref()?);
+    let after = undo_history.forked_from().map(|branch| ("action-parted", branch));
+    let (id, branch) = after.or_else(|| Some(("action-kept", undo_history.undone_branch()?)))?;
     let number = run.number_of(branch);
     Some(text(session.page.lang, id, &[("deed", done.into()), ("number", number.into())]))
 }

@@ -50,7 +50,7 @@ fn storage_status(lang: Lang, session: &Session) -> String {
         Ok(count) => text(lang, "storage-imported", &[("count", (*count).into())]),
         Err(error) => reason(lang, error, ["storage-import-newer", "storage-import-damaged"]),
     });
-    let state = match (storage.has_unsaved(), storage.is_forbidden) {
+    let warning_id = match (storage.has_unsaved(), storage.is_forbidden) {
         (true, true) => Some("notice-forbidden"),
         (true, false) => Some("notice-full"),
         (false, _) => (!storage.is_persistent).then_some("storage-evictable"),
@@ -60,23 +60,23 @@ fn storage_status(lang: Lang, session: &Session) -> String {
     imported
         .into_iter()
         .chain(too_long)
-        .chain(state.map(|id| word(lang, id)))
+        .chain(warning_id.map(|id| word(lang, id)))
         .collect::<Vec<_>>()
         .join(" ")
 }
 
-fn reason(lang: Lang, error: &ReadError, [newer, damaged]: [&str; 2]) -> String {
+fn reason(lang: Lang, error: &ReadError, [newer_id, damaged_id]: [&str; 2]) -> String {
     match error {
         ReadError::NewerVersion(version) => {
-            text(lang, newer, &[("version", version.to_string().into())])
+            text(lang, newer_id, &[("version", version.to_string().into())])
         }
-        ReadError::Damaged(cause) => text(lang, damaged, &[("reason", cause.as_str().into())]),
+        ReadError::Damaged(cause) => text(lang, damaged_id, &[("reason", cause.as_str().into())]),
         ReadError::UnknownKind => word(lang, "storage-unknown"),
     }
 }
 
-fn built_in_row(lang: Lang, project: &BuiltInLab) -> BuiltInLabRow {
-    let learn = match project.name {
+fn built_in_row(lang: Lang, lab: &BuiltInLab) -> BuiltInLabRow {
+    let description_id = match lab.name {
         "tutorial-6" => "learn-tutorial-6",
         "three-hosts" => "learn-three-hosts",
         "bus-port-forgotten" => "learn-bus-port-forgotten",
@@ -86,9 +86,9 @@ fn built_in_row(lang: Lang, project: &BuiltInLab) -> BuiltInLabRow {
         _ => "learn-other",
     };
     BuiltInLabRow {
-        name: project.name,
-        title: word(lang, project.title),
-        description: word(lang, learn),
+        name: lab.name,
+        title: word(lang, lab.title),
+        description: word(lang, description_id),
     }
 }
 
@@ -106,13 +106,13 @@ fn own_lab_row(session: &Session, id: LabId, lab: &Lab) -> OwnLabRow {
     let mut runs = lab.runs.iter().rev();
     let last = runs.next();
     let description = last.map_or_else(|| time_ago(lang, lab.date, session.labs.date()), describe);
-    let spot = |run: &SavedRun| RunRef { lab: id, run: run.number };
+    let run_ref = |run: &SavedRun| RunRef { lab: id, run: run.number };
     OwnLabRow {
         id,
         title: lab.title(lang),
         description,
         open: session.labs.open().lab == id,
-        earlier_runs: runs.map(|run| (spot(run), describe(run))).collect(),
+        earlier_runs: runs.map(|run| (run_ref(run), describe(run))).collect(),
     }
 }
 

@@ -29,7 +29,7 @@ pub fn draw(session: &Session) -> FilesPanelView {
     }
     let open = editor.open_file().to_owned();
     let source = split_encoding(editor.files().get(&open).unwrap_or_default()).1.to_owned();
-    let (boot, boot_says) = match (&session.run, session.is_changed()) {
+    let (label_id, description_id) = match (&session.run, session.is_changed()) {
         (None, _) => ("boot", "boot-says"),
         (Some(_), true) => ("boot-changed", "boot-keeps"),
         (Some(_), false) => ("boot-anew", "boot-keeps"),
@@ -44,8 +44,8 @@ pub fn draw(session: &Session) -> FilesPanelView {
         diagnostics: views,
         line: editor.line(),
         apply_to_others: config_sync_view(session),
-        boot_label: word(session.page.lang, boot),
-        boot_description: word(session.page.lang, boot_says),
+        boot_label: word(session.page.lang, label_id),
+        boot_description: word(session.page.lang, description_id),
     }
 }
 
@@ -53,10 +53,10 @@ pub fn draw(session: &Session) -> FilesPanelView {
 const MAX_SETTINGS: usize = 2;
 
 fn config_sync_view(session: &Session) -> Option<ApplyToOthersView> {
-    let spread = session.config_edit_to_copy()?;
-    let count = spread.total_files.unwrap_or(spread.files.len());
-    let id = if spread.total_files.is_some() { "file-spread-all" } else { "file-spread" };
-    let mut settings = spread.settings;
+    let sync = session.config_edit_to_copy()?;
+    let count = sync.total_files.unwrap_or(sync.files.len());
+    let id = if sync.total_files.is_some() { "file-spread-all" } else { "file-spread" };
+    let mut settings = sync.settings;
     if MAX_SETTINGS < settings.len() {
         settings.truncate(MAX_SETTINGS);
         settings.push("…".into());
@@ -69,25 +69,26 @@ fn config_sync_view(session: &Session) -> Option<ApplyToOthersView> {
 /// readers.
 fn config_users_text(session: &Session) -> String {
     let lang = session.page.lang;
-    let (mine, others) = session.editor.config_users();
-    let count = mine.len() + others.len();
+    let (readers, others) = session.editor.config_users();
+    let count = readers.len() + others.len();
     let list = |names: &[String]| match names.len() {
         0..=MAX_NAMES => names.join(", "),
         _ => format!("{}, …", names[..MAX_NAMES].join(", ")),
     };
     let args = [
         ("count", Arg::from(count)),
-        ("readers", mine.len().into()),
-        ("names", list(&mine).into()),
+        ("readers", readers.len().into()),
+        ("names", list(&readers).into()),
         ("others", list(&others).into()),
     ];
-    match (mine.is_empty(), others.is_empty()) {
+    match (readers.is_empty(), others.is_empty()) {
         (true, _) => String::new(),
         (false, true) => text(lang, "file-read-by-all", &args),
         (false, false) => text(lang, "file-read-by", &args),
     }
 }
 
+/// The CSS class for a severity.
 fn class(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "error",
@@ -97,12 +98,12 @@ fn class(severity: Severity) -> &'static str {
 }
 
 fn file_tab(path: &str, open: &str, diagnostics: &[Diagnostic]) -> FileTab {
-    let mine: Vec<Severity> =
-        diagnostics.iter().filter(|r| &*r.at.file == path).map(Diagnostic::severity).collect();
+    let severities: Vec<Severity> =
+        diagnostics.iter().filter(|it| &*it.at.file == path).map(Diagnostic::severity).collect();
     FileTab {
         path: path.to_owned(),
         open: path == open,
-        diagnostics: mine.iter().min().map(|&gravest| (mine.len(), class(gravest))),
+        diagnostics: severities.iter().min().map(|&most_severe| (severities.len(), class(most_severe))),
     }
 }
 
@@ -110,28 +111,28 @@ fn lines(path: &str, source: &str, diagnostics: &[Diagnostic]) -> Vec<SourceLine
     if MAX_HIGHLIGHTED_BYTES < source.len() {
         return Vec::new();
     }
-    let yaml = path.ends_with(".yml") || path.ends_with(".yaml");
+    let is_yaml = path.ends_with(".yml") || path.ends_with(".yaml");
     let at = |line: u32| {
-        let here = diagnostics.iter().filter(|r| &*r.at.file == path && r.at.line == line);
-        here.map(Diagnostic::severity).min().map_or("", class)
+        let in_line = diagnostics.iter().filter(|it| &*it.at.file == path && it.at.line == line);
+        in_line.map(Diagnostic::severity).min().map_or("", class)
     };
     source
         .split('\n')
         .zip(1..)
         .map(|(line, number)| SourceLine {
-            spans: highlight_line(line, yaml),
+            spans: highlight_line(line, is_yaml),
             severity: at(number),
         })
         .collect()
 }
 
 /// Splits a line into key, value and comment for simple syntax highlighting.
-fn highlight_line(line: &str, yaml: bool) -> Vec<(&'static str, String)> {
+fn highlight_line(line: &str, is_yaml: bool) -> Vec<(&'static str, String)> {
     let comment =
         line.find('#').filter(|&at| line[..at].trim().is_empty() || line[..at].ends_with(' '));
     let (code, comment) = line.split_at(comment.unwrap_or(line.len()));
     let mut pieces = Vec::new();
-    let key = if yaml {
+    let key = if is_yaml {
         code.find(": ")
             .map(|at| at + 1)
             .or_else(|| code.trim_end().strip_suffix(':').map(|k| k.len() + 1))
@@ -155,8 +156,8 @@ fn diagnostic_view(lang: Lang, diagnostic: &Diagnostic) -> DiagnosticView {
         message: localized.description,
         help: localized.details.join(" "),
         missing_file: missing_path(diagnostic).map(|file| {
-            let make = text(lang, "file-make", &[("name", file.as_str().into())]);
-            (file, make)
+            let create_label = text(lang, "file-make", &[("name", file.as_str().into())]);
+            (file, create_label)
         }),
         location: match diagnostic.at.line {
             0 => file.clone(),

@@ -31,8 +31,8 @@ pub(crate) struct Challenges {
 }
 
 impl Challenges {
-    pub(crate) fn restore(kept: &BrowserState) -> Challenges {
-        let saved = kept.session_storage.get(received::STORAGE_KEY);
+    pub(crate) fn restore(browser: &BrowserState) -> Challenges {
+        let saved = browser.session_storage.get(received::STORAGE_KEY);
         let received = saved.and_then(|it| from_json(it).ok().map(Received::new));
         Challenges { received, ..Challenges::default() }
     }

@@ -60,23 +60,23 @@ impl Received {
         Box::new(Received { saved, link, file, replay: None, replayed: None, is_opening: false })
     }
 
-    pub(crate) fn challenge<'a>(&'a self, class: &'a Lessons) -> Result<&'a Lesson, LinkError> {
+    pub(crate) fn challenge<'a>(&'a self, lessons: &'a Lessons) -> Result<&'a Lesson, LinkError> {
         let link = self.link.as_ref().map_err(|it| LinkError::Unreadable(it.clone()))?;
         let lesson = match (&link.challenge, &self.file) {
             (_, Some(Err(error))) => return Err(LinkError::InvalidFile(error.clone())),
-            (ChallengeSource::Name(id), _) => class.library().iter().find(|it| it.id == *id),
+            (ChallengeSource::Name(id), _) => lessons.library().iter().find(|it| it.id == *id),
             (ChallengeSource::File(_), file) => file.iter().flatten().next(),
         };
         lesson.filter(|it| it.challenge.is_some()).ok_or(LinkError::NoChallenge)
     }
 
     /// Replays a piece of the solution, if there is one that is not scored yet.
-    pub(crate) fn advance(&mut self, class: &Lessons) {
+    pub(crate) fn advance(&mut self, lessons: &Lessons) {
         if self.replay.is_none() && self.replayed.is_none() {
             let Some(solution) = self.link.as_ref().ok().and_then(|it| it.solution.clone()) else {
                 return;
             };
-            let Ok(challenge) = self.challenge(class) else { return };
+            let Ok(challenge) = self.challenge(lessons) else { return };
             self.replay = Some(ScoreReplay::new(challenge, solution));
         }
         if let Some(result) = self.replay.as_mut().and_then(|it| it.advance(EVENTS_PER_FRAME)) {

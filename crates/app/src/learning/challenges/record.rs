@@ -66,8 +66,8 @@ pub(crate) fn current_mistake(state: LessonState<'_>, lang: Lang) -> Option<Stri
     let (part, at) =
         (state.part()?, state.lessons.course_step().and(state.lessons.active.as_ref())?);
     let quoted = |choice: &str| Arg::from(filled(choice.trim_end_matches('.')).to_text());
-    if let (Task::Predict(predict), PartPhase::Watched(seeing)) = (&part.task, at.phase)
-        && let Some((guess, _)) = seeing.guess.zip(seeing.outcome).filter(|it| it.0 != it.1)
+    if let (Task::Predict(predict), PartPhase::Watched(prediction_run)) = (&part.task, at.phase)
+        && let Some((guess, _)) = prediction_run.guess.zip(prediction_run.outcome).filter(|it| it.0 != it.1)
     {
         let guess = quoted(&predict.choices.get(guess)?.0);
         return Some(text(lang, "ending-predicted", &[("answer", guess)]));
@@ -101,7 +101,7 @@ impl LessonHandler<'_> {
         };
         let saved = self.lessons.results().mistake(&step);
         let is_answered = match at.phase {
-            PartPhase::Watched(seeing) => seeing.guess.is_some(),
+            PartPhase::Watched(prediction_run) => prediction_run.guess.is_some(),
             phase => phase.is_finished(),
         };
         let is_corrected = is_answered

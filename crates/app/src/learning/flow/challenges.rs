@@ -104,7 +104,7 @@ pub(crate) fn sync(session: &mut Session) {
 
 #[inline(never)]
 fn sync_dialog(session: &mut Session) {
-    let (state, class) = (&mut session.learning.challenges, &session.lessons);
+    let (state, lessons) = (&mut session.learning.challenges, &session.lessons);
     let is_open = session.page.dialog == Some(Dialog::Lessons);
     let was_open = std::mem::replace(&mut state.was_open, is_open);
     if !is_open {
@@ -112,10 +112,10 @@ fn sync_dialog(session: &mut Session) {
         return;
     }
     let is_challenge =
-        class.open_lesson().is_some_and(|(it, _)| it.challenge.is_some() && !it.is_excerpt());
-    let asks_for_outline = class.course_state.is_opened_by_address
-        || class.imported_count.is_some()
-        || class.has_damaged_file;
+        lessons.open_lesson().is_some_and(|(it, _)| it.challenge.is_some() && !it.is_excerpt());
+    let asks_for_outline = lessons.course_state.is_opened_by_address
+        || lessons.imported_count.is_some()
+        || lessons.has_damaged_file;
     if !was_open && is_challenge && state.screen.is_none() && !asks_for_outline {
         course_steps::on_course(session, CourseMessage::Challenges);
     } else if !was_open && state.screen.is_none() && !asks_for_outline {

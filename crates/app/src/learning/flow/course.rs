@@ -26,36 +26,36 @@ use slotlab_ui_protocol::page::Dialog;
 impl Session {
     /// Offers the exercise from a link or a file in a dialog that first asks for the student's name.
     pub(crate) fn open_handout(&mut self, handout: Handout) {
-        let open =
+        let open_exercise =
             self.lessons.custom_exercise.clone().filter(|_| self.lessons.is_custom_exercise_open());
         self.lessons.exercise_error = None;
         self.lessons.set_custom_exercise(&handout);
         self.lessons.offered_file = self.lessons.custom_exercise.clone();
-        self.lessons.custom_exercise = open.or(self.lessons.custom_exercise.take());
+        self.lessons.custom_exercise = open_exercise.or(self.lessons.custom_exercise.take());
         self.lesson_handler().find_legacy_attempts();
         self.lessons.offered = Some(handout);
         self.show_dialog(Some(Dialog::Exercise));
     }
 
     /// Starts the offered exercise or assignment as the student with this name.
-    pub(crate) fn start_offered_exercise(&mut self, own_name: &str) {
-        let own_name = name(own_name);
+    pub(crate) fn start_offered_exercise(&mut self, student_name: &str) {
+        let student_name = name(student_name);
         let lesson = self.lessons.offered_lesson().cloned();
         let is_assignment = self.lessons.offered.is_none() && self.lessons.assignment.is_some();
-        if own_name.is_empty() || (lesson.is_none() && !is_assignment) {
+        if student_name.is_empty() || (lesson.is_none() && !is_assignment) {
             return;
         }
-        self.effects.persist("student", own_name.clone());
+        self.effects.persist("student", student_name.clone());
         if self.embed.article.is_some() {
-            let value = Some(own_name.clone());
+            let value = Some(student_name.clone());
             self.effects.push(Effect::SetTabValue { key: FRAME_STUDENT_KEY.into(), value });
         }
-        self.lessons.student.clone_from(&own_name);
+        self.lessons.student.clone_from(&student_name);
         match lesson.zip(self.lessons.offered.take()) {
             Some((lesson, handout)) => {
-                self.begin_attempt(lesson, &handout, own_name, String::new())
+                self.begin_attempt(lesson, &handout, student_name, String::new())
             }
-            None => self.set_assignment_student(own_name),
+            None => self.set_assignment_student(student_name),
         }
     }
 
@@ -64,19 +64,19 @@ impl Session {
         &mut self,
         lesson: Lesson,
         handout: &Handout,
-        own_name: String,
+        student_name: String,
         variant: String,
     ) {
         let (id, digest) = (lesson.id.clone(), lesson.digest.clone());
-        let seed = lesson.seed_for(&own_name);
+        let seed = lesson.seed_for(&student_name);
         // Save the open exercise first, because it may be the one that is about to be loaded.
         self.lesson_handler().save_attempt();
-        let saved = self.saved_attempt(&own_name, &lesson, &variant);
+        let saved = self.saved_attempt(&student_name, &lesson, &variant);
         let attempt_id =
             if lesson.is_individual() { self.lessons.attempt_seed.clone() } else { String::new() };
         let log = AnswerLog { variant, attempt_id, ..AnswerLog::default() };
         let values = saved.as_ref().map_or(&log, |it| &it.log).value_seed();
-        if let Err(error) = lesson.for_student(&own_name, &values) {
+        if let Err(error) = lesson.for_student(&student_name, &values) {
             return super::lab::report_error(self, error);
         }
         let mut text = String::new();
@@ -84,13 +84,13 @@ impl Session {
             text.clone_from(file);
             super::lab::replace_custom_exercise(self, lesson);
         }
-        let hand_in = HandIn { name: own_name, exercise: digest, seed, ..HandIn::default() };
-        let given = StudentAttempt {
+        let hand_in = HandIn { name: student_name, exercise: digest, seed, ..HandIn::default() };
+        let attempt = StudentAttempt {
             text,
             ..saved.unwrap_or(StudentAttempt { hand_in, log, ..StudentAttempt::default() })
         };
-        let work = given.hand_in.parts.iter().find(|work| work.part == given.part).cloned();
-        self.start_lesson(&id, Some(given), None);
+        let work = attempt.hand_in.parts.iter().find(|work| work.part == attempt.part).cloned();
+        self.start_lesson(&id, Some(attempt), None);
         if let Some(work) = work {
             self.resume_part(&work);
         }
@@ -120,9 +120,9 @@ impl Session {
             .into_iter()
             .rev()
             .find_map(|it| self.lesson_handler().merged_attempt(name, it, variant))?;
-        let given = regraded(earlier, exercise)?;
-        self.records().save_copy(&given.id(), &given, &[]);
-        Some(given)
+        let migrated = regraded(earlier, exercise)?;
+        self.records().save_copy(&migrated.id(), &migrated, &[]);
+        Some(migrated)
     }
 
     /// Moves the work in the open lab to the current version of its lesson, which a reload may have brought.
@@ -133,20 +133,20 @@ impl Session {
         else {
             return;
         };
-        if let Some(given) = visit.attempt.as_ref().filter(|_| visit.id != CUSTOM_ID) {
+        if let Some(work) = visit.attempt.as_ref().filter(|_| visit.id != CUSTOM_ID) {
             // Assigned work stays in the edition in which it began.
-            let is_begun = |it: &&Lesson| it.versions().any(|it| it == given.hand_in.exercise);
-            let Some(begun) = self.lessons.built_in().find(is_begun) else { return };
-            visit.id.clone_from(&begun.id);
+            let is_begun_edition = |it: &&Lesson| it.versions().any(|it| it == work.hand_in.exercise);
+            let Some(begun_edition) = self.lessons.built_in().find(is_begun_edition) else { return };
+            visit.id.clone_from(&begun_edition.id);
             visit.bookmark.iter_mut().for_each(|it| it.active.id.clone_from(&visit.id));
         }
         let Some(lesson) = self.lessons.named(&visit.id) else { return };
         let is_earlier = |digest: &str| lesson.replaces().any(|it| it == digest);
-        if let Some(given) =
+        if let Some(work) =
             visit.attempt.as_deref_mut().filter(|it| is_earlier(&it.hand_in.exercise))
         {
-            let Some(regraded) = regraded(given.clone(), lesson) else { return };
-            *given = regraded;
+            let Some(regraded) = regraded(work.clone(), lesson) else { return };
+            *work = regraded;
         }
         let Some(bookmark) = visit
             .bookmark
@@ -199,24 +199,24 @@ impl Session {
     pub(crate) fn rebuild_run_for_part(&mut self, lesson: &Lesson, part: usize) {
         self.reset_for_script();
         // An `again` line resets the run, so the parts before the last such line can be skipped.
-        let is_fresh = |nth: &usize| lesson.parts[*nth].setup.contains(&LessonLine::Restart);
-        let first = (1..=part).rev().find(is_fresh).unwrap_or(0);
+        let restarts = |nth: &usize| lesson.parts[*nth].setup.contains(&LessonLine::Restart);
+        let first = (1..=part).rev().find(restarts).unwrap_or(0);
         if let Some(next) = self
             .lesson_state()
             .part_after_prediction()
             .filter(|next| first < *next && *next <= part)
         {
-            for own in &lesson.parts[next..=part] {
-                self.perform_all(&own.setup);
+            for lesson_part in &lesson.parts[next..=part] {
+                self.perform_all(&lesson_part.setup);
             }
             return;
         }
         self.perform_all(&[LessonLine::Restart]);
-        for (nth, own) in lesson.parts.iter().enumerate().take(part + 1).skip(first) {
+        for (nth, lesson_part) in lesson.parts.iter().enumerate().take(part + 1).skip(first) {
             if nth != 0 {
-                self.perform_all(&own.setup);
+                self.perform_all(&lesson_part.setup);
             }
-            if let (true, Task::Predict(predict)) = (nth < part, &own.task) {
+            if let (true, Task::Predict(predict)) = (nth < part, &lesson_part.task) {
                 self.lesson_handler().advance_lead_in();
                 self.perform_all(&predict.run);
             }
@@ -235,17 +235,17 @@ impl Session {
 
     /// Opens the hand-in dialog with the work done so far.
     pub(crate) fn show_hand_in(&mut self) {
-        if let Some(given) = self.lesson_handler().attempt_mut() {
-            given.was_at_end = true;
+        if let Some(attempt) = self.lesson_handler().attempt_mut() {
+            attempt.was_at_end = true;
         }
         self.show_hand_in_of(self.assigned_position().is_some());
     }
 
     /// Opens an assignment link. It always asks for the name, because another student may be using this browser.
-    pub(crate) fn open_assignment(&mut self, read: Result<Assignment, AssignmentError>) {
+    pub(crate) fn open_assignment(&mut self, parsed: Result<Assignment, AssignmentError>) {
         self.show_assignment();
         self.lesson_handler().find_legacy_attempts();
-        match read.map(OpenAssignment::new) {
+        match parsed.map(OpenAssignment::new) {
             Ok(opened) => {
                 let same = self.lessons.assignment.take().filter(|open| open.link == opened.link);
                 let assignment = same.unwrap_or(opened);
@@ -281,25 +281,25 @@ impl Session {
     }
 
     /// Checks the entered answers, and shows the hand-in for the whole assignment or for the open exercise alone.
-    fn show_hand_in_of(&mut self, assignment: bool) {
+    fn show_hand_in_of(&mut self, is_assignment: bool) {
         // A hand-in without the built-in lessons would leave out work; the list says what is missing.
-        if assignment && self.lessons.assignment_lacks_lessons() {
+        if is_assignment && self.lessons.assignment_lacks_lessons() {
             return self.show_assignment();
         }
-        if !assignment || self.assigned_position().is_some() {
+        if !is_assignment || self.assigned_position().is_some() {
             super::drafts::check_open_exercise(self);
         }
-        if assignment {
+        if is_assignment {
             super::drafts::check_other_exercises(self);
         }
         self.lesson_handler().save_attempt();
-        self.lessons.assignment.iter_mut().for_each(|it| it.is_handing_in = assignment);
+        self.lessons.assignment.iter_mut().for_each(|it| it.is_handing_in = is_assignment);
         self.show_dialog(Some(Dialog::HandIn));
     }
 
     /// Continues as this student. An exercise that another student has open is saved and closed.
     fn set_assignment_student(&mut self, name: String) {
-        if self.open_attempt().is_some_and(|given| !given.belongs_to(&name)) {
+        if self.open_attempt().is_some_and(|attempt| !attempt.belongs_to(&name)) {
             self.leave_lesson();
         }
         let Some(assignment) = &mut self.lessons.assignment else { return };
@@ -348,8 +348,8 @@ impl Session {
         }
         let is_begun = |it: &&mut StudentAttempt| it.hand_in.exercise == lesson.digest;
         let mut lessons = self.lesson_handler();
-        let Some(given) = lessons.attempt_mut().filter(is_begun) else { return };
-        (given.withholds_solutions, given.log.has_points) = options;
+        let Some(attempt) = lessons.attempt_mut().filter(is_begun) else { return };
+        (attempt.withholds_solutions, attempt.log.has_points) = options;
         let Some(assignment) = &mut self.lessons.assignment else { return };
         assignment.has_attempts = false;
         self.resume_skipped_task(&lesson);
@@ -357,12 +357,12 @@ impl Session {
 
     /// A student who was at the end continues at the first unsolved task, unless the open part is one.
     fn resume_skipped_task(&mut self, lesson: &Lesson) {
-        let Some(given) = self.open_attempt().filter(|given| given.was_at_end) else { return };
-        let unsolved: Vec<usize> = tasks(lesson).filter(|part| !given.has_solved(*part)).collect();
-        let Some(&part) = unsolved.first().filter(|_| !unsolved.contains(&given.part)) else {
+        let Some(attempt) = self.open_attempt().filter(|attempt| attempt.was_at_end) else { return };
+        let unsolved: Vec<usize> = tasks(lesson).filter(|part| !attempt.has_solved(*part)).collect();
+        let Some(&part) = unsolved.first().filter(|_| !unsolved.contains(&attempt.part)) else {
             return;
         };
-        let work = given.hand_in.parts.iter().find(|work| work.part == part).cloned();
+        let work = attempt.hand_in.parts.iter().find(|work| work.part == part).cloned();
         self.go_to_part(part);
         if let Some(work) = work {
             self.resume_part(&work);
@@ -396,18 +396,18 @@ impl Session {
         assignment.has_attempts = true;
     }
 
-    pub(crate) fn update_classroom(&mut self, step: ClassroomMessage) {
+    pub(crate) fn update_classroom(&mut self, msg: ClassroomMessage) {
         self.classroom.state.is_active = true;
         self.classroom_handler().sync_classroom();
-        let text = match &step {
+        let text = match &msg {
             ClassroomMessage::ImportText(text) => Some(text),
             ClassroomMessage::Files(uploads) if uploads.len() == 1 => uploads[0].text.as_ref().ok(),
             _ => None,
         };
-        match (text.filter(|text| is_backup(text)), &step) {
+        match (text.filter(|text| is_backup(text)), &msg) {
             (Some(backup), _) => self.import_backup(backup),
             (None, ClassroomMessage::Watch(link)) => super::feedback::watch_details(self, link),
-            (None, _) => self.classroom_handler().on_classroom(step),
+            (None, _) => self.classroom_handler().on_classroom(msg),
         }
         self.classroom_handler().save_classroom_state();
     }
@@ -441,12 +441,12 @@ impl Session {
     pub(crate) fn watch_hand_in(&mut self, link: &str) {
         self.classroom.lab_before_watching = match (&self.sharing.shared_run, &self.lessons.active)
         {
-            (Some(guest), _) if guest.student.is_some() => guest.previous_lab,
-            (_, Some(lesson)) => lesson.return_to.map(|spot| spot.lab),
+            (Some(shared), _) if shared.student.is_some() => shared.previous_lab,
+            (_, Some(lesson)) => lesson.return_to.map(|run_ref| run_ref.lab),
             _ => Some(self.labs.open().lab),
         };
         self.open_recording(link);
-        let mut grades = self.classroom.results.0.iter().filter_map(|own| own.result.as_ref().ok());
+        let mut grades = self.classroom.results.0.iter().filter_map(|graded| graded.result.as_ref().ok());
         self.classroom.watched_student = grades.find_map(|grade| {
             let task = grade.tasks.iter().find(|task| task.link == link)?;
             Some((grade.hand_in.name.clone(), task.actions.clone()))
@@ -462,18 +462,18 @@ impl Session {
     }
 
     fn change_draft(&mut self, msg: AuthorMessage) {
-        let life = self.run.as_ref().map_or(0, |run| run.instance_id());
+        let run_id = self.run.as_ref().map_or(0, |run| run.instance_id());
         let Some(draft) = self
             .exercise_draft
             .as_mut()
-            .filter(|own| own.run_instance_id == life && msg != AuthorMessage::NewDraft)
+            .filter(|open_draft| open_draft.run_instance_id == run_id && msg != AuthorMessage::NewDraft)
         else {
-            let before = self
+            let previous_draft = self
                 .exercise_draft
                 .take()
                 .filter(|it| msg == AuthorMessage::NewDraft && !it.is_handed_out);
             let moment = self.run.as_ref().zip(self.shared_moment());
-            self.exercise_draft = moment.map(|(run, it)| ExerciseDraft::new(run, it, before));
+            self.exercise_draft = moment.map(|(run, it)| ExerciseDraft::new(run, it, previous_draft));
             return self.show_dialog(Some(Dialog::Author));
         };
         let (opens, hands_out) = (msg == AuthorMessage::Open, msg == AuthorMessage::HandOut);

@@ -91,13 +91,13 @@ pub(crate) fn wait_for_lessons(session: &mut Session, target: Destination) {
 
 /// Runs after every message. Navigates to the pending destination once the lessons and the run have loaded.
 pub(crate) fn sync_pending(session: &mut Session) {
-    let is_listed = session.page.dialog == Some(Dialog::Lessons);
-    if is_listed {
+    let is_list_open = session.page.dialog == Some(Dialog::Lessons);
+    if is_list_open {
         migrate_retired_steps(session);
     }
     let state = &mut session.lessons.course_state;
-    state.is_opened_by_address &= is_listed;
-    state.pending.take_if(|it| matches!(it, Destination::Button(_)) && !is_listed);
+    state.is_opened_by_address &= is_list_open;
+    state.pending.take_if(|it| matches!(it, Destination::Button(_)) && !is_list_open);
     if state.pending.is_some() && session.lessons.loaded_library.is_some() && !session.is_opening()
     {
         go_to_pending(session);
@@ -113,10 +113,10 @@ fn go_to_pending(session: &mut Session) {
         return;
     }
     let Some(target) = session.lessons.course_state.pending.take() else { return };
-    let earlier = session.effects.0.len();
+    let effect_count = session.effects.0.len();
     let is_address = !matches!(target, Destination::Button(_));
     navigate(session, target);
-    for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| is_address) {
+    for effect in session.effects.0.iter_mut().skip(effect_count).filter(|_| is_address) {
         if let Effect::UpdateHistory(visit, _) = effect {
             *visit = HistoryUpdate::Replace;
         }
@@ -144,7 +144,7 @@ pub(crate) fn migrate_retired_steps(session: &mut Session) {
 
 fn navigate(session: &mut Session, target: Destination) {
     migrate_retired_steps(session);
-    let (leaves_screen, earlier) =
+    let (leaves_screen, effect_count) =
         (session.learning.challenges.screen.take().is_some(), session.effects.0.len());
     let is_address = !matches!(target, Destination::Button(_));
     let opened = match target {
@@ -170,7 +170,7 @@ fn navigate(session: &mut Session, target: Destination) {
     };
     // The step may have been open behind the list, which keeps its entry in the history.
     if leaves_screen
-        && !session.effects.0.iter().skip(earlier).any(|it| matches!(it, Effect::UpdateHistory(..)))
+        && !session.effects.0.iter().skip(effect_count).any(|it| matches!(it, Effect::UpdateHistory(..)))
     {
         push_history(session);
     }
@@ -216,8 +216,9 @@ fn part_of_address(lesson: &Lesson, step: &str) -> Option<usize> {
     lesson.part_named(step).or_else(numbered)
 }
 
+/// Opens a library lesson for self-study, at `part` if one is given. False if there is no such lesson.
 fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> bool {
-    let Some(parts) =
+    let Some(part_count) =
         session.lessons.library().iter().find(|lesson| lesson.id == id).map(|it| it.parts.len())
     else {
         return false;
@@ -226,11 +227,11 @@ fn open_lesson(session: &mut Session, id: &str, part: Option<usize>) -> bool {
         lab::open(session, id);
     }
     session.show_dialog(None);
-    let is_done = session.lessons.progress.of(id).is_some_and(|known| known.done);
+    let is_done = session.lessons.progress.of(id).is_some_and(|saved| saved.done);
     if let (Some(at), Some(part)) = (&mut session.lessons.active, part)
         && at.part != part
     {
-        at.parts_passed = if is_done { parts } else { at.parts_passed };
+        at.parts_passed = if is_done { part_count } else { at.parts_passed };
         session.go_to_part(part);
     }
     true
@@ -246,6 +247,7 @@ fn open_next_lesson(session: &mut Session) -> bool {
     open_lesson(session, &next, None)
 }
 
+/// Opens a step of the course. False if there is no such step.
 fn open_step(session: &mut Session, step: CourseStep) -> bool {
     let Some((id, part)) =
         session.lessons.course.part(step).map(|(it, part)| (it.id.clone(), part))
@@ -284,8 +286,8 @@ fn open_step(session: &mut Session, step: CourseStep) -> bool {
 pub(crate) fn next(session: &mut Session, step: CourseStep) {
     let is_assigned = session.open_attempt().is_some();
     session.lesson_handler().note_end_reached();
-    let over = session.lessons.active.as_ref().filter(|at| at.phase.is_finished() && !is_assigned);
-    if let Some(passed) = over.map(|at| at.part + 1) {
+    let finished = session.lessons.active.as_ref().filter(|at| at.phase.is_finished() && !is_assigned);
+    if let Some(passed) = finished.map(|at| at.part + 1) {
         session.lesson_handler().note_progress(passed);
         session.lesson_handler().complete_step(step);
     }
@@ -313,9 +315,9 @@ pub(crate) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usiz
     if (lesson.is_excerpt() || is_presented) && !is_reset {
         // The course's design is the learner's own, if they have one.
         let is_editable = lesson.parts[before].design.as_ref().is_some_and(|it| !it.is_fixed);
-        let own = session.lessons.results().design().filter(|_| is_editable && !is_presented);
-        let own = own.map(|design| [LessonLine::Directive(format!("design {design}"))]);
-        for line in own.as_ref().map_or(&exercise.solution[..], |it| it) {
+        let learner_design = session.lessons.results().design().filter(|_| is_editable && !is_presented);
+        let learner_design = learner_design.map(|design| [LessonLine::Directive(format!("design {design}"))]);
+        for line in learner_design.as_ref().map_or(&exercise.solution[..], |it| it) {
             session.perform_all(&[line.clone(), LessonLine::Wait(REPLY_US)]);
         }
     }

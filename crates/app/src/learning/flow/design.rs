@@ -132,9 +132,9 @@ fn adopt_run(session: &mut Session, is_changed: bool) {
         built.iter_mut().for_each(|it| it.hosts = it.hosts.max(spec.hosts));
         let has_acted =
             run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| !it.is_empty());
-        let known =
+        let existing_design =
             at.design.clone().filter(|_| !is_changed).or(built.clone().filter(|_| has_acted));
-        let design = known.unwrap_or_else(|| spec.first_draft(run.world()));
+        let design = existing_design.unwrap_or_else(|| spec.first_draft(run.world()));
         let is_outdated =
             !is_solved && !is_changed && built.map_or(!design.nodes.is_empty(), |it| it != design);
         let Some(task) = &mut session.learning.design.task else { return };
@@ -148,6 +148,7 @@ fn adopt_run(session: &mut Session, is_changed: bool) {
     }
 }
 
+/// The run's current branch and its number of applied actions.
 fn position(run: &Run) -> (BranchId, usize) {
     (run.timeline().current_branch(), run.timeline().applied_actions().len())
 }
@@ -253,9 +254,9 @@ pub(crate) fn run_test(session: &mut Session) {
 #[inline(never)]
 pub(crate) fn advance_frame(session: &mut Session, elapsed_us: u64) {
     let Some(task) = &mut session.learning.design.task else { return };
-    if let Some(left) = &mut task.build_in_us {
-        *left = left.saturating_sub(elapsed_us);
-        if *left == 0 {
+    if let Some(remaining_us) = &mut task.build_in_us {
+        *remaining_us = remaining_us.saturating_sub(elapsed_us);
+        if *remaining_us == 0 {
             build(session);
         }
         return;

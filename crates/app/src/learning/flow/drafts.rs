@@ -9,18 +9,18 @@ use slotlab_engine::timeline::BranchId;
 use slotlab_ui_protocol::page::Page;
 
 /// Whether this part of an attempt is on the screen.
-pub(crate) fn is_open(session: &Session, given: &StudentAttempt, part: usize) -> bool {
-    session.open_attempt().is_some_and(|open| open.id() == given.id() && open.part == part)
+pub(crate) fn is_open(session: &Session, attempt: &StudentAttempt, part: usize) -> bool {
+    session.open_attempt().is_some_and(|open| open.id() == attempt.id() && open.part == part)
 }
 
 /// Checks the drafts of a part. Unless it is open, its work is replayed in a hidden session.
 #[inline(never)]
 pub(crate) fn check_part(
     session: &Session,
-    (lesson, given): (&Lesson, &StudentAttempt),
+    (lesson, attempt): (&Lesson, &StudentAttempt),
     part: usize,
 ) -> Option<CheckedDrafts> {
-    if is_open(session, given, part) {
+    if is_open(session, attempt, part) {
         return session.lesson_state().check_drafts();
     }
     // The open lesson has the student's values already, and only its template can be started.
@@ -28,8 +28,8 @@ pub(crate) fn check_part(
     let template = open.filter(|it| it.digest == lesson.digest).unwrap_or(lesson);
     let mut hidden = Session::empty(Page::default(), LabStore::default());
     hidden.lessons.custom_exercise = Some(template.to_own());
-    hidden.start_lesson(CUSTOM_ID, Some(StudentAttempt { part, ..given.clone() }), None);
-    if let Some(work) = given.hand_in.parts.iter().find(|it| it.part == part) {
+    hidden.start_lesson(CUSTOM_ID, Some(StudentAttempt { part, ..attempt.clone() }), None);
+    if let Some(work) = attempt.hand_in.parts.iter().find(|it| it.part == part) {
         hidden.resume_part(work);
     }
     hidden.lesson_state().check_drafts()
@@ -39,11 +39,11 @@ pub(crate) fn check_part(
 fn checked_attempt(
     session: &Session,
     lesson: &Lesson,
-    given: &StudentAttempt,
+    attempt: &StudentAttempt,
 ) -> Option<StudentAttempt> {
-    let parts = given.parts_with_drafts(lesson.steps());
-    let mut checked = (!parts.is_empty()).then(|| given.clone())?;
-    let results = parts.into_iter().filter_map(|part| check_part(session, (lesson, given), part));
+    let parts = attempt.parts_with_drafts(lesson.steps());
+    let mut checked = (!parts.is_empty()).then(|| attempt.clone())?;
+    let results = parts.into_iter().filter_map(|part| check_part(session, (lesson, attempt), part));
     results.for_each(|it| checked.add_checked(it));
     Some(checked)
 }
@@ -57,11 +57,11 @@ pub(super) fn check_open_exercise(session: &mut Session) {
     }
     // Another tab may have used tries.
     session.lesson_handler().save_attempt();
-    let (Some((lesson, _)), Some(given)) = (session.lessons.open_lesson(), session.open_attempt())
+    let (Some((lesson, _)), Some(unchecked)) = (session.lessons.open_lesson(), session.open_attempt())
     else {
         return;
     };
-    let Some(checked) = checked_attempt(session, lesson, given) else { return };
+    let Some(checked) = checked_attempt(session, lesson, unchecked) else { return };
     let mut lessons = session.lesson_handler();
     let Some(attempt) = lessons.attempt_mut() else { return };
     *attempt = checked;
@@ -76,14 +76,14 @@ pub(super) fn check_other_exercises(session: &mut Session) {
     let Some(assignment) = &mut session.lessons.assignment else { return };
     assignment.has_attempts = false;
     session.refresh_assignment();
-    let open = session.open_attempt().map(StudentAttempt::id);
+    let open_id = session.open_attempt().map(StudentAttempt::id);
     let Some(assignment) = &session.lessons.assignment else { return };
     let exercises = assignment.exercises.iter();
     let checked = exercises.filter_map(|assigned| {
-        let given = assigned.attempt.as_ref().filter(|it| Some(it.id()) != open)?;
-        checked_attempt(session, assigned.lesson(&session.lessons).ok()?, given)
+        let work = assigned.attempt.as_ref().filter(|it| Some(it.id()) != open_id)?;
+        checked_attempt(session, assigned.lesson(&session.lessons).ok()?, work)
     });
-    for given in checked.collect::<Vec<_>>() {
-        session.records().save_record(&given.id(), &given);
+    for work in checked.collect::<Vec<_>>() {
+        session.records().save_record(&work.id(), &work);
     }
 }

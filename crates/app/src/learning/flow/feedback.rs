@@ -56,9 +56,9 @@ pub(crate) fn update(session: &mut Session, msg: FeedbackMessage) {
 
 #[inline(never)]
 pub(crate) fn open_link(session: &mut Session, text: &str) {
-    let read = StudentFeedback::read(text);
-    let error = read.as_ref().err().copied();
-    session.classroom.feedback.open(FeedbackOrigin::Link, read.unwrap_or_default());
+    let parsed = StudentFeedback::read(text);
+    let error = parsed.as_ref().err().copied();
+    session.classroom.feedback.open(FeedbackOrigin::Link, parsed.unwrap_or_default());
     session.classroom.feedback.error = error;
     show_report(session);
 }
@@ -167,13 +167,13 @@ fn sync_run(session: &mut Session, watched: WatchedTask) {
     state.watched = has_opened.then_some(WatchedTask { lab, ..watched });
     let value = state.watched.and_then(|_| serde_json::to_string(state).ok());
     session.effects.push(Effect::SetTabValue { key: FEEDBACK_KEY.into(), value });
-    let (true, Some(guest), Some(run)) =
+    let (true, Some(shared), Some(run)) =
         (has_opened, &mut session.sharing.shared_run, &session.run)
     else {
         return;
     };
     // The banner of a watched run leads to the teacher's dialog, so show it only for runs opened from there.
-    guest.shows_notice = state.origin == Some(FeedbackOrigin::Details);
+    shared.shows_notice = state.origin == Some(FeedbackOrigin::Details);
     session.navigation.open(Topic::Failover);
     if let Some(moment) = watched.stop_at.map(|at| run.zero().plus_micros(at)) {
         session.route(PlaybackMessage::Seek(moment).into());

@@ -50,8 +50,8 @@ pub(crate) fn sync(session: &mut Session) {
 fn show_settings_in_force(session: &mut Session) {
     let Some(run) = &session.run else { return };
     let timeline = run.timeline();
-    let now = Some((timeline.current_branch(), timeline.applied_actions().len()));
-    if std::mem::replace(&mut session.learning.input.checked_at, now) != now {
+    let position = Some((timeline.current_branch(), timeline.applied_actions().len()));
+    if std::mem::replace(&mut session.learning.input.checked_at, position) != position {
         let Ok(form) = open(session) else { return };
         for (field, text) in form.outdated_choices() {
             if set_text(session, field, text).is_err() {
@@ -63,7 +63,7 @@ fn show_settings_in_force(session: &mut Session) {
 
 #[inline(never)]
 pub(crate) fn perform(session: &mut Session, line: DataLine) -> Result<(), String> {
-    let (lang, front) = (session.page.lang, session.foreground());
+    let (lang, foreground) = (session.page.lang, session.foreground());
     let Some(run) = &mut session.run else { return Ok(()) };
     match line {
         DataLine::AddKeys(keys) => {
@@ -84,7 +84,7 @@ pub(crate) fn perform(session: &mut Session, line: DataLine) -> Result<(), Strin
             let command = ["config", "set"].map(Vec::from).into_iter().chain(words).collect();
             requests::send_to_each(run, &nodes, command)
         }
-        DataLine::Send(request) => requests::send(run, lang, &request, front),
+        DataLine::Send(request) => requests::send(run, lang, &request, foreground),
         DataLine::Submit { button, values } => {
             values.into_iter().try_for_each(|(field, text)| set_text(session, field, text))?;
             submit(session, &button)
@@ -92,6 +92,7 @@ pub(crate) fn perform(session: &mut Session, line: DataLine) -> Result<(), Strin
     }
 }
 
+/// The form of the open part, or an error message if there is none.
 fn open(session: &Session) -> Result<OpenForm<'_>, String> {
     OpenForm::of(&session.lessons, &session.run)
         .ok_or_else(|| word(session.page.lang, "input-no-form"))

@@ -22,12 +22,12 @@ pub(crate) fn open(session: &mut Session, id: &str) {
     let title = lesson.title.clone();
     session.update_lab_store();
     let furthest = |session: &Session| session.labs.last_run(unfinished(session, id).pop()?);
-    let Some(spot) = furthest(session) else { return session.start_lesson(id, None, None) };
-    let back = leave_for_lesson(session);
+    let Some(run_ref) = furthest(session) else { return session.start_lesson(id, None, None) };
+    let return_run = leave_for_lesson(session);
     resolve_copies(session, id, &title);
-    let spot = furthest(session).unwrap_or(spot);
+    let run_ref = furthest(session).unwrap_or(run_ref);
     session.lesson_handler().touch_progress(id);
-    resume(session, spot, back);
+    resume(session, run_ref, return_run);
 }
 
 /// Saves the open part for Back and Forward, before another part continues in its lab.
@@ -54,7 +54,7 @@ pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> bool {
     }
     let Some(mut lab) = session.labs.snapshots.get(id, part) else { return false };
     let Some(run) = lab.runs.last().filter(|run| !run.has_crashed) else { return false };
-    let nth = run.number;
+    let run_number = run.number;
     let Some(bookmark) = lab.lesson.as_mut().and_then(|it| it.bookmark.as_mut()) else {
         return false;
     };
@@ -63,18 +63,18 @@ pub(crate) fn return_to(session: &mut Session, id: &str, part: usize) -> bool {
     }
     if is_library {
         // Parts that were reached since stay unlocked.
-        let saved = session.lessons.progress.of(id).map_or(0, |known| known.part);
+        let saved = session.lessons.progress.of(id).map_or(0, |saved_progress| saved_progress.part);
         bookmark.active.parts_passed =
             bookmark.active.parts_passed.max(saved).max(open.map_or(0, |at| at.parts_passed));
     }
     let original = bookmark.active.lab;
-    let back = leave_for_lesson(session);
+    let return_run = leave_for_lesson(session);
     if is_library {
         discard_own_unfinished(session, id);
         session.lesson_handler().touch_progress(id);
     }
     let lab = add_snapshot(session, lab, original);
-    resume(session, RunRef { lab, run: nth }, back);
+    resume(session, RunRef { lab, run: run_number }, return_run);
     true
 }
 
@@ -93,9 +93,9 @@ fn add_snapshot(session: &mut Session, lab: Lab, original: LabId) -> LabId {
     if session.labs.get(original) == Some(&lab) {
         return original;
     }
-    let (id, mut past) = (session.labs.allocate_id(), UndoHistory::read(&lab.undo_history));
-    past.renumber(original, id);
-    session.labs.put(id, Some(Lab { undo_history: past.to_text(), ..lab }));
+    let (id, mut history) = (session.labs.allocate_id(), UndoHistory::read(&lab.undo_history));
+    history.renumber(original, id);
+    session.labs.put(id, Some(Lab { undo_history: history.to_text(), ..lab }));
     id
 }
 
@@ -103,16 +103,16 @@ fn unfinished_part(session: &Session, lab: LabId) -> Option<usize> {
     session.labs.get(lab)?.lesson.as_ref()?.unfinished_part()
 }
 
-fn resume(session: &mut Session, spot: RunRef, back: Option<RunRef>) {
+fn resume(session: &mut Session, run_ref: RunRef, return_run: Option<RunRef>) {
     session.navigation.overrides_bookmark = false;
-    if let Some(visit) = session.labs.get_mut(spot.lab).and_then(|lab| lab.lesson.as_mut()) {
-        visit.set_return_to(back);
+    if let Some(visit) = session.labs.get_mut(run_ref.lab).and_then(|lab| lab.lesson.as_mut()) {
+        visit.set_return_to(return_run);
     }
     session.show_dialog(None);
-    session.go_to(spot);
+    session.go_to(run_ref);
     session.replay_immediately();
     session.lessons.script_error = None;
-    session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, spot.lab.0));
+    session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, run_ref.lab.0));
     session.effects.push(Effect::ResetTextScroll);
     session.effects.push(Effect::Focus("lesson-title"));
     session.sync_open_lesson();
@@ -136,7 +136,7 @@ fn resolve_copies(session: &mut Session, id: &str, title: &str) {
             let run = session.labs.get(lab)?.runs.last()?;
             Recording::read(&run.link).ok().map(|recording| recording.actions)
         };
-        if actions(furthest).zip(actions(behind)).is_some_and(|(all, own)| all.starts_with(&own)) {
+        if actions(furthest).zip(actions(behind)).is_some_and(|(furthest_actions, behind_actions)| furthest_actions.starts_with(&behind_actions)) {
             remove(session, behind);
         } else if let Some(lab) = session.labs.get_mut(behind) {
             lab.lesson = None;
@@ -148,9 +148,9 @@ fn resolve_copies(session: &mut Session, id: &str, title: &str) {
 
 /// Leaves the open lab, and returns the one to come back to after the lesson.
 pub(crate) fn leave_for_lesson(session: &mut Session) -> Option<RunRef> {
-    if let Some(back) = session.lesson_visit().map(|visit| visit.return_to) {
+    if let Some(return_run) = session.lesson_visit().map(|visit| visit.return_to) {
         close(session);
-        return back;
+        return return_run;
     }
     // The learner comes back to the cluster's present, even after rewinding.
     if let Some(run) = &mut session.run {

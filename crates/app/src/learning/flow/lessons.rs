@@ -31,15 +31,15 @@ const SKIP_REST_AFTER_US: u64 = 2_500_000;
 
 impl Session {
     /// Handles a lesson message.
-    pub(crate) fn on_lesson_message(&mut self, step: LessonsMessage) {
+    pub(crate) fn on_lesson_message(&mut self, message: LessonsMessage) {
         let leaves_task = matches!(
-            step,
+            message,
             LessonsMessage::Next | LessonsMessage::HandIn | LessonsMessage::Assignment(_)
-        ) || matches!((&step, &self.lessons.active), (LessonsMessage::GoToPart(part), Some(at)) if *part != at.part);
+        ) || matches!((&message, &self.lessons.active), (LessonsMessage::GoToPart(part), Some(at)) if *part != at.part);
         if leaves_task && self.open_attempt().is_some() && self.lesson_handler().settle() {
             self.playback_handler().follow_cursor();
         }
-        match step {
+        match message {
             LessonsMessage::Fetched(lang, text) => {
                 self.lesson_handler().load_library(lang, text.as_deref());
                 if self.lessons.presentation.is_some() {
@@ -81,8 +81,8 @@ impl Session {
             }
             LessonsMessage::RunLine(line) => lines::press(self, &line),
             LessonsMessage::Present(id) => self.present(&id),
-            LessonsMessage::SetVoteCount(choice, hands) => {
-                self.lessons.presentation.iter_mut().for_each(|it| it.set_votes(choice, hands))
+            LessonsMessage::SetVoteCount(choice, votes) => {
+                self.lessons.presentation.iter_mut().for_each(|it| it.set_votes(choice, votes))
             }
             LessonsMessage::Accept(name) => self.start_offered_exercise(&name),
             LessonsMessage::HandIn => self.show_hand_in(),
@@ -95,7 +95,7 @@ impl Session {
     /// Runs after every message. Fetches the lessons if they are needed, and records the learner's progress.
     pub(crate) fn sync_lessons(&mut self) {
         let lang = self.page.lang;
-        let looks = matches!(
+        let dialog_needs_lessons = matches!(
             self.page.dialog,
             Some(
                 Dialog::Lessons
@@ -107,18 +107,18 @@ impl Session {
         );
         let is_embedded =
             self.embed.pending_article.as_ref().is_some_and(|it| !it.lesson.is_empty());
-        let explains =
+        let is_explaining =
             self.simulation.why_question.is_some() || self.tools.builder.steps().is_some();
         let is_pending = self.lessons.course_state.pending.is_some();
-        let wanted = looks
+        let needs_lessons = dialog_needs_lessons
             || self.classroom.feedback.is_active()
             || self.classroom.has_unsaved_change()
             || is_pending
             || is_embedded
-            || explains
+            || is_explaining
             || self.lesson_visit().is_some();
-        let known = self.lessons.loaded_library.as_ref().map(|(lang, _)| *lang);
-        if wanted && known != Some(lang) && self.lessons.requested_lang != Some(lang) {
+        let loaded_lang = self.lessons.loaded_library.as_ref().map(|(lang, _)| *lang);
+        if needs_lessons && loaded_lang != Some(lang) && self.lessons.requested_lang != Some(lang) {
             self.lessons.requested_lang = Some(lang);
             self.effects.push(Effect::FetchLessons(lang));
         }
@@ -136,8 +136,8 @@ impl Session {
         }
     }
 
-    /// Starts a lesson in a new lab, at the part that the learner had reached. `given` is the student's work if the
-    /// lesson is a handed-out exercise. `presents` is the part to show if it is being presented.
+    /// Starts a lesson in a new lab, at the part that the learner had reached. `attempt` is the student's work if the
+    /// lesson is a handed-out exercise. `presented_part` is the part to show if it is being presented.
     pub(crate) fn start_lesson(
         &mut self,
         id: &str,
@@ -156,7 +156,7 @@ impl Session {
             lab::discard_unfinished(self, id);
         }
         self.show_dialog(None);
-        let (own_seed, at_part) =
+        let (student_seed, attempt_part) =
             (attempt.as_ref().map(|own| own.hand_in.seed), attempt.as_ref().map(|own| own.part));
         match lesson.run.as_ref().and_then(|run| run.context.as_deref()) {
             // The page stays in the student's language, whichever the teacher's had.
@@ -173,26 +173,26 @@ impl Session {
                 LessonVisit { return_to, presented_part, attempt, ..LessonVisit::default() };
             own.lesson = Some(LessonVisit { id: id.to_owned(), ..visit });
         }
-        let seed = Seed(own_seed.or(lesson.seed).unwrap_or(crate::labs::editor::SEED));
+        let seed = Seed(student_seed.or(lesson.seed).unwrap_or(crate::labs::editor::SEED));
         let Some(run) = lab::first_run(self, &lesson, seed) else { return };
         self.enter_run(RunRef { lab, run: 0 }, run);
         self.effects.push(effects::Effect::UpdateHistory(effects::HistoryUpdate::Push, lab.0));
         self.lessons.script_error = None;
         self.navigation.show_cluster(lesson.parts[0].view.kind);
-        let life = self.run.as_ref().map_or(0, Run::instance_id);
+        let run_id = self.run.as_ref().map_or(0, Run::instance_id);
         self.lessons.instantiated = values.is_some().then(|| lesson.clone());
         self.lessons.active = Some(ActiveLesson {
             values,
-            ..ActiveLesson::new(id, lab, life, return_to, presented_part.is_some())
+            ..ActiveLesson::new(id, lab, run_id, return_to, presented_part.is_some())
         });
-        if own_seed.is_some() {
+        if student_seed.is_some() {
             self.reset_for_script();
         }
         self.perform_all(&lesson.setup);
         let next =
-            at_part.or(presented_part).unwrap_or_else(|| self.lessons.part_to_continue(&lesson));
+            attempt_part.or(presented_part).unwrap_or_else(|| self.lessons.part_to_continue(&lesson));
         let next = next.max(lesson.steps().start);
-        self.advance_to_part(&lesson, next.min(lesson.parts.len() - 1), at_part.is_none());
+        self.advance_to_part(&lesson, next.min(lesson.parts.len() - 1), attempt_part.is_none());
         self.lesson_handler().note_progress(next);
     }
 
@@ -211,18 +211,18 @@ impl Session {
     /// Brings the run to the start of a part and shows that part.
     pub(crate) fn enter_part(&mut self, lesson: &Lesson, part: usize) {
         let is_rebooted = self.lessons.active.as_ref().is_some_and(|at| at.is_rebooted);
-        if let Some(given) = self.open_attempt().filter(|_| is_rebooted) {
+        if let Some(attempt) = self.open_attempt().filter(|_| is_rebooted) {
             // The grader starts from the exercise's own files, and so must the student.
             return self.start_lesson(
                 &lesson.id,
-                Some(StudentAttempt { part, ..given.clone() }),
+                Some(StudentAttempt { part, ..attempt.clone() }),
                 None,
             );
         }
-        let known = self.lessons.active.as_ref().and_then(|at| at.part_starts.get(part).copied());
+        let known_start = self.lessons.active.as_ref().and_then(|at| at.part_starts.get(part).copied());
         self.playback.pause();
         self.undo.history = UndoHistory::default();
-        if let (Some(begin), Some(run)) = (known, &mut self.run) {
+        if let (Some(begin), Some(run)) = (known_start, &mut self.run) {
             run.rewind_to_mark(&begin.mark);
             run.refresh_derived_state();
         } else if part != 0 && self.open_attempt().is_some() {
@@ -261,11 +261,11 @@ impl Session {
             return course_steps::next(self, step);
         }
         let Some((lesson, at)) = self.lessons.open_lesson() else { return };
-        let (lesson, next, stage) = (lesson.clone(), at.part + 1, at.phase);
+        let (lesson, next, current_phase) = (lesson.clone(), at.part + 1, at.phase);
         self.lesson_handler().record_work();
         // The next part begins where this one ended. After the last part, the learner's later actions stay.
-        let goes_on = next < lesson.parts.len() || self.open_attempt().is_some();
-        if goes_on && matches!(stage, PartPhase::Watched(_)) {
+        let continues = next < lesson.parts.len() || self.open_attempt().is_some();
+        if continues && matches!(current_phase, PartPhase::Watched(_)) {
             self.finish_prediction();
         }
         self.lesson_handler().note_progress(next);
@@ -313,14 +313,14 @@ impl Session {
         lab::close(self);
         self.navigation.show_cluster(StageKind::Ring);
         // An exercise opened from a link replaced a lab that the user never saw, so prefer the latest lab.
-        let is_used = |spot: RunRef| self.labs.get(spot.lab).is_some_and(|lab| lab.is_used());
+        let is_used = |run_ref: RunRef| self.labs.get(run_ref.lab).is_some_and(|lab| lab.is_used());
         if attempt.is_some() && !return_to.is_some_and(is_used) {
             return_to = self.labs.latest_run().or(return_to);
         }
         self.show_dialog(None);
-        match return_to.filter(|spot| self.labs.get(spot.lab).is_some()) {
-            Some(spot) => {
-                self.go_to(spot);
+        match return_to.filter(|run_ref| self.labs.get(run_ref.lab).is_some()) {
+            Some(run_ref) => {
+                self.go_to(run_ref);
                 // The first action resumes playback, so that the user sees its consequences.
                 self.simulation.awaits_first_action = true;
             }
@@ -328,7 +328,7 @@ impl Session {
                 self.begin_built_in_lab(&LABS[0]);
             }
         }
-        let open = return_to.map_or(self.labs.open().lab, |spot| spot.lab);
+        let open = return_to.map_or(self.labs.open().lab, |run_ref| run_ref.lab);
         self.effects.push(effects::Effect::UpdateHistory(effects::HistoryUpdate::Replace, open.0));
         self.effects.push(effects::Effect::Focus("stage"));
     }
@@ -345,7 +345,7 @@ impl Session {
         if self.lessons.active.is_none() && self.lesson_visit().is_some() {
             self.migrate_open_lesson();
         }
-        let life = self.run.as_ref().map_or(0, Run::instance_id);
+        let run_id = self.run.as_ref().map_or(0, Run::instance_id);
         match (&mut self.lessons.active, &self.run) {
             (None, Some(_)) => {
                 let Some(visit) = self.lesson_visit().cloned() else { return };
@@ -363,8 +363,8 @@ impl Session {
                     self.start_lesson(&id, attempt.map(|attempt| *attempt), None);
                 }
             }
-            (Some(at), Some(run)) if at.run_instance_id != life => {
-                (at.run_instance_id, at.is_rebooted) = (life, true);
+            (Some(at), Some(run)) if at.run_instance_id != run_id => {
+                (at.run_instance_id, at.is_rebooted) = (run_id, true);
                 let begin = PartStart { mark: run.mark(), at: run.start(), log_len: 0 };
                 at.part_starts = vec![begin; at.part + 1];
             }
@@ -412,8 +412,8 @@ impl Session {
     pub(crate) fn perform_all(&mut self, lines: &[LessonLine]) {
         self.playback.pause();
         for line in lines {
-            if let Some(trouble) = self.perform(line) {
-                self.lessons.script_error = Some(trouble);
+            if let Some(error) = self.perform(line) {
+                self.lessons.script_error = Some(error);
             }
         }
     }
@@ -422,18 +422,18 @@ impl Session {
     pub(crate) fn check_part_progress(&mut self) {
         self.lesson_handler().check_gradable();
         let (Some(run), Some(at)) = (&self.run, &self.lessons.active) else { return };
-        let is_moving = !self.lessons.is_headless
+        let is_layout_changing = !self.lessons.is_headless
             && (self.controls.migration.is_some() || running_manager(run.world()).is_some());
         match at.phase {
-            PartPhase::Watching(seeing) => {
+            PartPhase::Watching(prediction) => {
                 let now = run.world().now();
-                let told = run
+                let is_narrated = run
                     .all_narration_steps()
                     .iter()
-                    .all(|step| step.at <= now || seeing.end < step.at);
-                let acted = run.timeline().actions().iter().all(|(when, _)| *when <= now);
-                let rests = self.playback.auto_speed.is_idle_for(SKIP_REST_AFTER_US);
-                if seeing.end <= now || (self.playback.playing && told && acted && rests) {
+                    .all(|step| step.at <= now || prediction.end < step.at);
+                let has_acted = run.timeline().actions().iter().all(|(when, _)| *when <= now);
+                let is_idle = self.playback.auto_speed.is_idle_for(SKIP_REST_AFTER_US);
+                if prediction.end <= now || (self.playback.playing && is_narrated && has_acted && is_idle) {
                     self.finish_prediction();
                 }
             }
@@ -441,7 +441,7 @@ impl Session {
             PartPhase::Working if at.error.is_some() => {}
             // Wait for the layout change to end, so that the step's figures do not depend on the frame rate.
             PartPhase::Working
-                if is_moving && self.lesson_state().part().is_some_and(|it| it.rule.is_some()) => {}
+                if is_layout_changing && self.lesson_state().part().is_some_and(|it| it.rule.is_some()) => {}
             PartPhase::Working => self.lesson_handler().check_work(),
             PartPhase::Solved if self.lesson_state().is_scored() => {
                 self.lesson_handler().check_work()
@@ -454,9 +454,9 @@ impl Session {
     }
 
     fn present(&mut self, id: &str) {
-        let own =
-            self.classroom.chosen.as_ref().filter(|own| own.id == CUSTOM_ID && id == CUSTOM_ID);
-        let lesson = own.or_else(|| self.lessons.named(id)).cloned();
+        let custom =
+            self.classroom.chosen.as_ref().filter(|custom| custom.id == CUSTOM_ID && id == CUSTOM_ID);
+        let lesson = custom.or_else(|| self.lessons.named(id)).cloned();
         if !lesson.is_some_and(|it| presentation::present_lesson(self, &it, 0)) {
             presentation::show_error(self, "present-unavailable");
         }

@@ -37,7 +37,7 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
         Some(blocker) => return Err(blocker.text(session)),
         None => {}
     }
-    let done = match line {
+    let succeeded = match line {
         NodeLine::AddMaster => program(session, |cx| add(cx, Role::Master)),
         NodeLine::AddReplica { master } => {
             let role = Role::Replica(Some(find(session, &master)?));
@@ -72,7 +72,7 @@ pub(crate) fn perform(session: &mut Session, line: NodeLine) -> Result<(), Strin
     };
     // A figure has no console to refer to.
     let id = if session.embed.figure.is_some() { "figure-failed" } else { "nodes-failed" };
-    done.then_some(()).ok_or_else(|| word(session.page.lang, id))
+    succeeded.then_some(()).ok_or_else(|| word(session.page.lang, id))
 }
 
 fn find(session: &Session, name: &str) -> Result<ContainerIx, String> {
@@ -118,11 +118,13 @@ fn replicate(session: &mut Session, node: ContainerIx, master: ContainerIx) -> b
         && session.run.iter().any(|run| drain::replicas(run.world(), master).any(|it| it == node))
 }
 
+/// Runs the command line that `line` builds, like `program`. False if it builds none.
 fn command(session: &mut Session, line: impl FnOnce(&Run) -> Option<String>) -> bool {
     let Some(line) = session.run.as_ref().and_then(line) else { return false };
     program(session, |cx| cluster_commands::start(cx, line))
 }
 
+/// Starts a program and advances the run until it has ended. Returns whether it exited with 0.
 fn program(
     session: &mut Session,
     start: impl FnOnce(&mut Context<'_>) -> Option<ClientId>,

@@ -31,8 +31,8 @@ pub(crate) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
     let shift = rng.below(choices.len() as u64) as usize;
     choices.rotate_left(shift);
     let answer = &session.lessons.expected_answers()[0];
-    let right = choices.iter().position(|choice| answer.accepts(choice) == Some(true));
-    let shown = lesson.parts[part].above_task.iter().find_map(|piece| match piece {
+    let right_index = choices.iter().position(|choice| answer.accepts(choice) == Some(true));
+    let output = lesson.parts[part].above_task.iter().find_map(|piece| match piece {
         ContentBlock::Output(words) => {
             Some(matching_lines(session.run.as_ref()?, words).join("\n"))
         }
@@ -45,9 +45,9 @@ pub(crate) fn question(topic: Topic, seed: Seed, lang: Lang) -> Drill {
             .value_names()
             .zip(exercise.drawn_values(&name, "").into_iter().map(|it| it.1))
             .collect(),
-        preamble: shown.unwrap_or_default(),
+        preamble: output.unwrap_or_default(),
         choices,
-        correct_index: right.expect("the answer is among the choices"),
+        correct_index: right_index.expect("the answer is among the choices"),
     }
 }
 
@@ -66,12 +66,12 @@ fn open_hidden(exercise: &Lesson, name: &str, part: usize, lang: Lang) -> Sessio
 
 impl Session {
     /// Handles a message of the practice dialog.
-    pub(crate) fn on_practice(&mut self, step: DrillMessage) {
-        let begins = matches!(step, DrillMessage::Begin(_));
+    pub(crate) fn on_practice(&mut self, msg: DrillMessage) {
+        let begins = matches!(msg, DrillMessage::Begin(_));
         let (practice, question_count) =
             (&mut self.learning.practice, &mut self.learning.practice_count);
         let question = &|topic, seed| question(topic, seed, self.page.lang);
-        DrillHandler { practice, question_count, date: self.labs.date(), question }.update(step);
+        DrillHandler { practice, question_count, date: self.labs.date(), question }.update(msg);
         if begins {
             self.show_dialog(Some(Dialog::Drill));
         }

@@ -62,33 +62,34 @@ pub(crate) fn present_lesson(session: &mut Session, lesson: &Lesson, part: usize
 }
 
 fn deck(session: &Session, source: &Source) -> Option<Deck> {
-    let class = &session.lessons;
-    let linked = |link: &String| lesson_of(class, &Handout::read(link)?);
+    let library = &session.lessons;
+    let lesson_of_link = |link: &String| lesson_of(library, &Handout::read(link)?);
     match source {
         Source::Class(id) => {
-            Deck::of_course(&classes::course(class, &session.classroom, id)?, |it| {
-                lesson_of(class, it)
+            Deck::of_course(&classes::course(library, &session.classroom, id)?, |it| {
+                lesson_of(library, it)
             })
         }
         Source::Assignment { title, exercises, link } => {
             let untitled = word(session.page.lang, "present-assignment");
-            let lessons = exercises.iter().map(linked).collect::<Option<_>>()?;
+            let lessons = exercises.iter().map(lesson_of_link).collect::<Option<_>>()?;
             Deck::of_assignment(if title.is_empty() { &untitled } else { title }, lessons, link)
         }
         Source::Exercise(link) => {
-            let lesson = linked(link)?;
+            let lesson = lesson_of_link(link)?;
             Deck::of_lessons(&lesson.title.clone(), vec![lesson])
         }
     }
 }
 
-fn lesson_of(class: &Lessons, handout: &Handout) -> Option<Lesson> {
+fn lesson_of(lessons: &Lessons, handout: &Handout) -> Option<Lesson> {
     match handout {
-        Handout::BuiltIn(key) => class.assigned(key).cloned(),
+        Handout::BuiltIn(key) => lessons.assigned(key).cloned(),
         Handout::File(text) => parse_exercise(text).ok(),
     }
 }
 
+/// Opens a presentation at its saved position, or anew if its slides have changed. False if that fails.
 fn begin(session: &mut Session, saved: SavedPresentation, deck: Deck) -> bool {
     let is_current = saved.deck_checksum == deck.checksum() && saved.slide < deck.slides.len();
     let saved =
@@ -152,13 +153,13 @@ fn open(session: &mut Session, index: usize, cursor: Cursor) -> bool {
     let Some(slide) = presentation.deck.slides.get(index).cloned() else { return false };
     presentation.saved.slide = index;
     let lesson = &presentation.deck.lessons[slide.lesson];
-    let (id, earlier) = (lesson.id.clone(), session.effects.0.len());
+    let (id, effect_count) = (lesson.id.clone(), session.effects.0.len());
     if id == CUSTOM_ID {
         let exercise = lesson.clone();
         super::lab::replace_custom_exercise(session, exercise);
     }
     session.start_lesson(&id, None, Some(slide.part));
-    for effect in session.effects.0.iter_mut().skip(earlier).filter(|_| has_history_entry) {
+    for effect in session.effects.0.iter_mut().skip(effect_count).filter(|_| has_history_entry) {
         if let Effect::UpdateHistory(visit, _) = effect {
             *visit = HistoryUpdate::Replace;
         }

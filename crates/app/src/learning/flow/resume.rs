@@ -11,11 +11,11 @@ use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
 
 /// The exercises that wait for a student's name, each with its variant.
 pub(crate) fn offered_exercises(session: &Session) -> Vec<(&Lesson, String)> {
-    let class = &session.lessons;
-    let Some(assignment) = class.assignment.as_ref().filter(|it| it.student.is_none()) else {
-        return class.offered_lesson().map(|it| (it, String::new())).into_iter().collect();
+    let library = &session.lessons;
+    let Some(assignment) = library.assignment.as_ref().filter(|it| it.student.is_none()) else {
+        return library.offered_lesson().map(|it| (it, String::new())).into_iter().collect();
     };
-    let lessons = assignment.exercises.iter().filter_map(|it| it.lesson(class).ok());
+    let lessons = assignment.exercises.iter().filter_map(|it| it.lesson(library).ok());
     lessons.map(|it| (it, assignment.variant(it))).collect()
 }
 
@@ -23,12 +23,12 @@ pub(crate) fn offered_exercises(session: &Session) -> Vec<(&Lesson, String)> {
 pub(crate) fn read(session: &Session, texts: &[&str]) -> Result<Vec<StudentAttempt>, HandInError> {
     let mut attempts: Vec<StudentAttempt> = Vec::new();
     for text in texts.iter().filter(|it| !it.trim().is_empty()) {
-        for given in read_attempts(session, text)? {
-            match attempts.iter_mut().find(|it| it.id() == given.id()) {
+        for attempt in read_attempts(session, text)? {
+            match attempts.iter_mut().find(|it| it.id() == attempt.id()) {
                 // Its answers are for other values.
-                Some(stored) if stored.log.attempt_id != given.log.attempt_id => {}
-                Some(stored) => stored.merge_local(given),
-                None => attempts.push(given),
+                Some(stored) if stored.log.attempt_id != attempt.log.attempt_id => {}
+                Some(stored) => stored.merge_local(attempt),
+                None => attempts.push(attempt),
             }
         }
     }
@@ -38,7 +38,7 @@ pub(crate) fn read(session: &Session, texts: &[&str]) -> Result<Vec<StudentAttem
 /// Starts the offered exercises with stored work. The student name in that work replaces `name`, because the exercise's
 /// values were generated from it.
 pub(crate) fn start(session: &mut Session, name: &str, attempts: &[StudentAttempt]) {
-    attempts.iter().for_each(|given| session.records().save_copy(&given.id(), given, &[]));
+    attempts.iter().for_each(|attempt| session.records().save_copy(&attempt.id(), attempt, &[]));
     let name = attempts.first().map_or(name, |it| &it.hand_in.name);
     session.update(Message::Lessons(LessonsMessage::Accept(name.to_owned())));
     let Some(assignment) = &session.lessons.assignment else { return };
@@ -57,25 +57,25 @@ pub(crate) fn start(session: &mut Session, name: &str, attempts: &[StudentAttemp
 fn read_attempts(session: &Session, text: &str) -> Result<Vec<StudentAttempt>, HandInError> {
     let (offered, (stored, has_results)) = (offered_exercises(session), state::read(text)?);
     let mut attempts = Vec::new();
-    for mut given in stored {
+    for mut attempt in stored {
         let found = offered.iter().find(|(lesson, variant)| {
-            *variant == given.log.variant
-                && lesson.versions().any(|it| it == given.hand_in.exercise)
+            *variant == attempt.log.variant
+                && lesson.versions().any(|it| it == attempt.hand_in.exercise)
         });
         let Some((lesson, _)) = found else { continue };
         if !has_results {
-            let predicted = given.hand_in.guesses.iter().map(|it| it.0);
-            let worked = given.hand_in.parts.iter().map(|it| it.part);
-            given.part = worked.chain(predicted).max().unwrap_or(0);
+            let predicted = attempt.hand_in.guesses.iter().map(|it| it.0);
+            let worked = attempt.hand_in.parts.iter().map(|it| it.part);
+            attempt.part = worked.chain(predicted).max().unwrap_or(0);
         }
-        if !has_results || lesson.digest != given.hand_in.exercise {
-            given = regraded(lesson, given)?;
-            given.hand_in.exercise.clone_from(&lesson.digest);
+        if !has_results || lesson.digest != attempt.hand_in.exercise {
+            attempt = regraded(lesson, attempt)?;
+            attempt.hand_in.exercise.clone_from(&lesson.digest);
         }
-        let has_predicted = given.hand_in.guesses.iter().any(|it| it.0 == given.part);
-        given.was_at_end |= has_predicted && given.part == lesson.steps().end - 1;
-        given.part = given.part.saturating_add(has_predicted.into()).min(lesson.steps().end - 1);
-        attempts.push(given);
+        let has_predicted = attempt.hand_in.guesses.iter().any(|it| it.0 == attempt.part);
+        attempt.was_at_end |= has_predicted && attempt.part == lesson.steps().end - 1;
+        attempt.part = attempt.part.saturating_add(has_predicted.into()).min(lesson.steps().end - 1);
+        attempts.push(attempt);
     }
     if attempts.is_empty() { Err(HandInError::WrongExercise) } else { Ok(attempts) }
 }

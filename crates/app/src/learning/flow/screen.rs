@@ -114,18 +114,18 @@ fn close_panels(session: &mut Session) {
 
 fn replay(session: &mut Session) {
     let Some(at) = &session.lessons.active else { return };
-    let (PartPhase::Watched(seeing), Some(begin), Some(run)) =
+    let (PartPhase::Watched(prediction), Some(begin), Some(run)) =
         (at.phase, at.part_start(), &mut session.run)
     else {
         return;
     };
-    run.switch(seeing.branch);
+    run.switch(prediction.branch);
     run.seek(begin.at);
     session.playback.auto_speed.jump_to_step(run.narration_steps(), run.narration_steps().len());
     session.simulation.narration.restart();
     session.playback.play();
     session.lessons.screen.is_follow_up_open = false;
-    session.lesson_handler().set_stage(PartPhase::Watching(seeing));
+    session.lesson_handler().set_stage(PartPhase::Watching(prediction));
     session.effects.push(Effect::Focus("lesson-main"));
 }
 
@@ -144,20 +144,20 @@ fn open_in_playground(session: &mut Session) {
     let design = Design::of(run.world()).filter(|_| session.editor.is_blank());
     let files =
         design.map_or_else(|| session.editor.files().clone(), |it| it.files(session.page.lang));
-    let asked = session.console.node;
+    let console_node = session.console.node;
     let Some(original) = session.leave_run() else { return };
     session.lessons.active = None;
     session.new_lab(files);
-    let spot = session.labs.open();
-    session.labs.rename(spot.lab, title);
-    session.enter_run(spot, run);
+    let run_ref = session.labs.open();
+    session.labs.rename(run_ref.lab, title);
+    session.enter_run(run_ref, run);
     session.playback_handler().restore_narration();
-    (session.simulation.awaits_first_action, session.console.node) = (true, asked);
+    (session.simulation.awaits_first_action, session.console.node) = (true, console_node);
     session.navigation.requests.follow_key(None);
-    session.lessons.screen.copy = Some((spot.lab, original));
+    session.lessons.screen.copy = Some((run_ref.lab, original));
     session.notice = session.notice.take().or(spare_servers);
     session.save_open_lab();
-    session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, spot.lab.0));
+    session.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, run_ref.lab.0));
     session.effects.push(Effect::Focus("stage"));
 }
 
@@ -176,18 +176,18 @@ fn spare_servers_notice(session: &Session) -> Option<Notice> {
     })
 }
 
-pub(crate) fn return_to_lesson(session: &mut Session, visit: HistoryUpdate) {
-    let Some(spot) = session.lessons.screen.original(&session.labs) else { return };
-    session.go_to(spot);
+pub(crate) fn return_to_lesson(session: &mut Session, history_update: HistoryUpdate) {
+    let Some(run_ref) = session.lessons.screen.original(&session.labs) else { return };
+    session.go_to(run_ref);
     session.replay_immediately();
     session.sync_lessons();
-    session.effects.push(Effect::UpdateHistory(visit, spot.lab.0));
+    session.effects.push(Effect::UpdateHistory(history_update, run_ref.lab.0));
     session.effects.push(Effect::Focus("lesson-title"));
 }
 
 /// Whether the open lab is a copy of this lesson's lab.
 pub(crate) fn is_copy_of(session: &Session, lab: LabId) -> bool {
-    session.lessons.screen.original(&session.labs).is_some_and(|spot| spot.lab == lab)
+    session.lessons.screen.original(&session.labs).is_some_and(|run_ref| run_ref.lab == lab)
 }
 
 /// Advances the run by the frame's wall-clock time while the learner's command runs, because in slow motion the command

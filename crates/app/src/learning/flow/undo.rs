@@ -34,8 +34,8 @@ pub(crate) fn undo_mistake(session: &mut Session) {
     }
     while session.lesson_state().has_mistake() && !session.lesson_state().shows_progress() {
         match session.undo.history.undo_transition() {
-            Some(way @ (Transition::RevertSince(_) | Transition::SwitchBranch { .. })) => {
-                let branch = way.branch_id();
+            Some(transition @ (Transition::RevertSince(_) | Transition::SwitchBranch { .. })) => {
+                let branch = transition.branch_id();
                 // After a reload, other branches are replayed only on request.
                 while let Some(run) = &mut session.run
                     && run.request_branch(branch)

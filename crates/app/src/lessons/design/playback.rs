@@ -124,8 +124,8 @@ impl FailurePlayback {
         let (nodes, since_fault) = (states(&self.world, &before), now.since(self.fault_at));
         for (index, (old, new)) in before.iter().zip(&nodes).enumerate() {
             let change @ Some(_) = change(old, new) else { continue };
-            let same = self.steps.pop_if(|it| it.change == change);
-            let changed = same.into_iter().flat_map(|it| it.changed).chain([index]).collect();
+            let same_change = self.steps.pop_if(|it| it.change == change);
+            let changed = same_change.into_iter().flat_map(|it| it.changed).chain([index]).collect();
             self.steps.push(Step { change, changed, since_fault, nodes: nodes.clone() });
         }
         if self.end <= now {
@@ -168,10 +168,10 @@ fn change(old: &NodeState, new: &NodeState) -> Option<Change> {
 /// Returns the state of each server. `before` holds the previous states, or is empty.
 fn states(world: &World, before: &[NodeState]) -> Vec<NodeState> {
     let servers: Vec<ContainerIx> = world.spec().servers().map(|it| it.0).collect();
-    let service = world.availability();
-    let owners = service.owners();
+    let availability = world.availability();
+    let owners = availability.owners();
     let observer =
-        world.nodes().find(|it| owners.contains(&it.0) && !service.cut_off.contains(&it.0));
+        world.nodes().find(|it| owners.contains(&it.0) && !availability.cut_off.contains(&it.0));
     let failed = observer.map(|it| flagged_peers(world, it.1, Flags::FAIL)).unwrap_or_default();
     let state = |(index, ix): (usize, &ContainerIx)| {
         let is_marked_fail = failed.contains(ix);
@@ -184,9 +184,9 @@ fn states(world: &World, before: &[NodeState]) -> Vec<NodeState> {
         let shard = before
             .get(owner)
             .map_or_else(|| owners.iter().position(|it| *it == servers[owner]), |it| it.shard);
-        let condition = if service.cut_off.contains(ix) {
+        let condition = if availability.cut_off.contains(ix) {
             Condition::CutOff
-        } else if service.spans.iter().any(|it| it.owner == Some(*ix) && !is_served(world, it)) {
+        } else if availability.spans.iter().any(|it| it.owner == Some(*ix) && !is_served(world, it)) {
             Condition::NotServing
         } else {
             Condition::Running

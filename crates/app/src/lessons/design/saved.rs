@@ -19,7 +19,7 @@ pub(crate) fn find<'a>(
     labs.used_labs().into_iter().find(|(_, lab)| {
         files
             .iter()
-            .all(|(path, text)| lab.files.get(path).is_some_and(|own| code(own).eq(code(text))))
+            .all(|(path, text)| lab.files.get(path).is_some_and(|lab_text| code(lab_text).eq(code(text))))
     })
 }
 

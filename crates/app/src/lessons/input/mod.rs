@@ -42,11 +42,11 @@ pub(crate) struct OpenForm<'a> {
 }
 
 impl<'a> OpenForm<'a> {
-    /// Returns the open part's form, if it has one and there is a run. `class` holds the state of all lessons.
-    pub(crate) fn of(class: &'a Lessons, run: &'a Option<Run>) -> Option<OpenForm<'a>> {
-        let (lesson, active) = class.open_lesson()?;
+    /// Returns the open part's form, if it has one and there is a run.
+    pub(crate) fn of(lessons: &'a Lessons, run: &'a Option<Run>) -> Option<OpenForm<'a>> {
+        let (lesson, active) = lessons.open_lesson()?;
         let part = lesson.parts.get(active.part)?;
-        let (form, view) = (part.input.as_ref()?, class.part_view()?);
+        let (form, view) = (part.input.as_ref()?, lessons.part_view()?);
         Some(OpenForm { form, part_name: &part.name, active, view, run: run.as_ref()? })
     }
 
@@ -56,8 +56,8 @@ impl<'a> OpenForm<'a> {
         let is_untouched = |begin: PartStart| {
             self.run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| it.is_empty())
         };
-        let waits = self.form.is_replay() && self.active.part_start().is_some_and(is_untouched);
-        !waits
+        let awaits_action = self.form.is_replay() && self.active.part_start().is_some_and(is_untouched);
+        !awaits_action
             && !matches!(self.active.phase, PartPhase::Predicting { .. } | PartPhase::Watching(_))
     }
 

@@ -147,6 +147,7 @@ impl Deck {
         checksum(&self.slides.iter().map(name).collect::<Vec<_>>().join(","))
     }
 
+    /// The index of the slide that shows this part as a step. `lesson` is an index into `lessons`.
     pub(crate) fn step_of(&self, lesson: usize, part: usize) -> Option<usize> {
         self.slides
             .iter()

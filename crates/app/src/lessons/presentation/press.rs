@@ -29,7 +29,7 @@ pub(crate) enum Press {
 pub(crate) enum Reveal {
     Outcome,
     Moment(Time),
-    /// A paragraph with its commands and output. The indexes count through `before` and then `after`.
+    /// A paragraph with its commands and output. The indexes count through `above_task` and then `after_task`.
     Text(Range<usize>),
     /// Runs a command of that paragraph.
     Line(LessonLine),
@@ -161,16 +161,16 @@ impl<'a> LessonState<'a> {
     /// The items to reveal after the task, in order.
     pub(crate) fn reveals(self) -> Vec<Reveal> {
         let (Some(part), Some(at)) = (self.part(), &self.lessons.active) else { return Vec::new() };
-        let mut all = Vec::new();
-        if let PartPhase::Watched(seeing) = at.phase {
-            all.extend(moments::of(self, &seeing).iter().map(|it| Reveal::Moment(it.0)));
-            all.dedup();
-            all.drain(..all.len().saturating_sub(moments::MAX_MOMENTS));
-            all.insert(0, Reveal::Outcome);
+        let mut reveals = Vec::new();
+        if let PartPhase::Watched(prediction) = at.phase {
+            reveals.extend(moments::of(self, &prediction).iter().map(|it| Reveal::Moment(it.0)));
+            reveals.dedup();
+            reveals.drain(..reveals.len().saturating_sub(moments::MAX_MOMENTS));
+            reveals.insert(0, Reveal::Outcome);
         }
         // A part without a task begins with its first paragraph shown.
-        all.extend(paragraphs(part).into_iter().skip(usize::from(part.task == Task::Read)));
-        all
+        reveals.extend(paragraphs(part).into_iter().skip(usize::from(part.task == Task::Read)));
+        reveals
     }
 
     /// The paragraph of the explanation that is on the screen.
@@ -188,18 +188,18 @@ fn paragraphs(part: &Part) -> Vec<Reveal> {
     let mut start = if part.task == Task::Read { 0 } else { part.above_task.len() };
     let pieces: Vec<&ContentBlock> =
         part.above_task.iter().chain(&part.after_task).skip(start).collect();
-    let mut all = Vec::new();
+    let mut reveals = Vec::new();
     for paragraph in pieces.chunk_by(|_, next| !matches!(next, ContentBlock::Text(_))) {
         if !matches!(paragraph, [ContentBlock::Why(_)]) {
-            all.push(Reveal::Text(start..start + paragraph.len()));
+            reveals.push(Reveal::Text(start..start + paragraph.len()));
         }
         start += paragraph.len();
         for piece in paragraph {
             let ContentBlock::Do(lines) = piece else { continue };
-            all.extend(lines.iter().filter(|it| stays_in_lesson(it)).cloned().map(Reveal::Line));
+            reveals.extend(lines.iter().filter(|it| stays_in_lesson(it)).cloned().map(Reveal::Line));
         }
     }
-    all
+    reveals
 }
 
 fn stays_in_lesson(line: &LessonLine) -> bool {

@@ -111,8 +111,8 @@ impl SavedPresentation {
         }
     }
 
-    pub(crate) fn restore(kept: &BrowserState) -> Option<SavedPresentation> {
-        SavedPresentation::read(kept.local_storage.get(KEY)?)
+    pub(crate) fn restore(browser: &BrowserState) -> Option<SavedPresentation> {
+        SavedPresentation::read(browser.local_storage.get(KEY)?)
     }
 
     #[inline(never)]

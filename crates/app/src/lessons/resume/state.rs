@@ -43,10 +43,10 @@ pub(crate) fn read(text: &str) -> Result<(Vec<StudentAttempt>, bool), HandInErro
     if results.len() != attempts.len() {
         return Err(HandInError::Invalid);
     }
-    let complete = attempts.zip(results).map(|(given, results)| {
+    let complete = attempts.zip(results).map(|(attempt, results)| {
         let AttemptResults { part, solved, scores, points, long_answers, was_at_end } = results;
         let points = AttemptPoints { parts: points, ..AttemptPoints::default() };
-        StudentAttempt { part, solved, scores, points, long_answers, was_at_end, ..given }
+        StudentAttempt { part, solved, scores, points, long_answers, was_at_end, ..attempt }
     });
     Ok((complete.collect(), true))
 }
@@ -58,16 +58,16 @@ pub(crate) fn to_text(attempts: &[StudentAttempt]) -> String {
         submission: Submission,
         results: Vec<AttemptResults>,
     }
-    let results = attempts.iter().map(|given| {
-        let mut points = given.points.parts.clone();
-        points.retain(|part, it| !given.has_solved(*part) && *it != PartPoints::default());
+    let results = attempts.iter().map(|attempt| {
+        let mut points = attempt.points.parts.clone();
+        points.retain(|part, it| !attempt.has_solved(*part) && *it != PartPoints::default());
         AttemptResults {
-            part: given.part,
-            solved: given.solved.clone(),
-            scores: given.scores.clone(),
+            part: attempt.part,
+            solved: attempt.solved.clone(),
+            scores: attempt.scores.clone(),
             points,
-            long_answers: given.long_answers.clone(),
-            was_at_end: given.was_at_end,
+            long_answers: attempt.long_answers.clone(),
+            was_at_end: attempt.was_at_end,
         }
     });
     let submission =
@@ -83,13 +83,13 @@ pub(crate) fn to_text(attempts: &[StudentAttempt]) -> String {
 pub(crate) fn shorten(attempts: &mut [StudentAttempt], open: Option<usize>, max_length: usize) {
     let fits = |attempts: &[StudentAttempt]| to_text(attempts).len() <= max_length;
     let mut removed: Vec<(usize, PartWork)> = Vec::new();
-    for (index, given) in attempts.iter_mut().enumerate() {
-        for work in given.hand_in.parts.clone().into_iter().filter(|it| !it.actions.is_empty()) {
-            given.omit_actions(work.part);
+    for (index, attempt) in attempts.iter_mut().enumerate() {
+        for work in attempt.hand_in.parts.clone().into_iter().filter(|it| !it.actions.is_empty()) {
+            attempt.omit_actions(work.part);
             removed.push((index, work));
         }
         // A fingerprint does not compress, and only tells the teacher of a change in the engine.
-        given.hand_in.parts.iter_mut().for_each(|work| work.fingerprint = None);
+        attempt.hand_in.parts.iter_mut().for_each(|work| work.fingerprint = None);
     }
     for index in 0..attempts.len() {
         if fits(attempts) {

@@ -64,11 +64,11 @@ impl SavedResults {
 
     /// The latest entry of a step, or of one that it has replaced.
     pub(crate) fn mistake(&self, step: &str) -> Option<&SavedMistake> {
-        let own = self
+        let entries = self
             .mistakes
             .iter()
             .filter(|(name, _)| *name == step || editions::newest(name) == step);
-        own.map(|it| it.1).max_by_key(|it| it.date)
+        entries.map(|it| it.1).max_by_key(|it| it.date)
     }
 
     pub(crate) fn design(&self) -> Option<Design> {

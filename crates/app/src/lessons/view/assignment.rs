@@ -18,28 +18,28 @@ use slotlab_ui_protocol::view::lesson_part::AssignmentNav;
 
 /// The dialog of an assignment; None if it is about a single exercise.
 pub(crate) fn offer(session: &Session) -> Option<ExerciseOffer> {
-    let (class, lang) = (&session.lessons, session.page.lang);
+    let (lesson_state, lang) = (&session.lessons, session.page.lang);
     let message = |title: &str, description| ExerciseOffer {
         title: word(lang, title),
         description,
         ..ExerciseOffer::default()
     };
-    if class.offered.is_some() {
+    if lesson_state.offered.is_some() {
         return None;
     }
-    if let Some(error) = class.assignment_error {
+    if let Some(error) = lesson_state.assignment_error {
         return Some(message("assignment-error", link_error(lang, error)));
     }
-    let assignment = class.assignment.as_ref()?;
-    if class.assignment_lacks_lessons() && class.has_load_failed {
+    let assignment = lesson_state.assignment.as_ref()?;
+    if lesson_state.assignment_lacks_lessons() && lesson_state.has_load_failed {
         let failed = message("assignment-error", word(lang, "map-failed"));
         return Some(ExerciseOffer { can_retry: true, ..failed });
     }
-    if class.assignment_lacks_lessons() {
+    if lesson_state.assignment_lacks_lessons() {
         return Some(message("assignment-title", word(lang, "map-loading")));
     }
-    let name = assignment.student.as_ref().unwrap_or(&class.student);
-    let lessons = || assignment.exercises.iter().filter_map(|it| it.lesson(class).ok());
+    let name = assignment.student.as_ref().unwrap_or(&lesson_state.student);
+    let lessons = || assignment.exercises.iter().filter_map(|it| it.lesson(lesson_state).ok());
     let mut description =
         text(lang, "assignment-intro", &[("count", assignment.exercises.len().into())]);
     if assignment.has_points {
@@ -107,11 +107,11 @@ fn row(session: &Session, nth: usize, assigned: &AssignedExercise) -> ExerciseRo
     let (state, action) = match (&assigned.attempt, assigned.score(lesson)) {
         (None, _) => (word(lang, "assignment-not-begun"), "map-begin"),
         _ if is_solved => (word(lang, "grade-solved"), "assignment-review"),
-        (Some(given), (_, 1..)) if given.log.has_points => {
-            (points_text(lang, given.score(lesson)), "exercise-continue")
+        (Some(attempt), (_, 1..)) if attempt.log.has_points => {
+            (points_text(lang, attempt.score(lesson)), "exercise-continue")
         }
-        (_, (solved, of)) => {
-            let args = [("solved", Arg::from(solved)), ("of", of.into())];
+        (_, (solved, total)) => {
+            let args = [("solved", Arg::from(solved)), ("of", total.into())];
             (text(lang, "assignment-parts-solved", &args), "exercise-continue")
         }
     };
@@ -135,8 +135,8 @@ fn unavailable(lang: Lang, nth: usize, reason: &UnavailableExercise<'_>) -> Exer
 /// Builds the navigation bar for the open exercise, if it belongs to an assignment.
 pub(crate) fn nav(session: &Session) -> Option<AssignmentNav> {
     let (lang, nth) = (session.page.lang, session.assigned_position()?);
-    let of = session.lessons.assignment.as_ref()?.exercises.len();
-    let args = [("nth", Arg::from(nth + 1)), ("of", of.into())];
+    let total = session.lessons.assignment.as_ref()?.exercises.len();
+    let args = [("nth", Arg::from(nth + 1)), ("of", total.into())];
     let next = next(session, false);
     Some(AssignmentNav {
         position: text(lang, "assignment-position", &args),
@@ -145,11 +145,11 @@ pub(crate) fn nav(session: &Session) -> Option<AssignmentNav> {
     })
 }
 
-/// The button for the next unfinished exercise, if there is one. With `titled`, its label includes the exercise's
+/// The button for the next unfinished exercise, if there is one. With `has_title`, its label includes the exercise's
 /// title.
-pub(crate) fn next(session: &Session, titled: bool) -> Option<Button> {
+pub(crate) fn next(session: &Session, has_title: bool) -> Option<Button> {
     let (nth, lesson) = session.next_assigned()?;
-    let id = if titled { "assignment-next-titled" } else { "assignment-next" };
+    let id = if has_title { "assignment-next-titled" } else { "assignment-next" };
     let label = text(session.page.lang, id, &[("title", lesson.title.as_str().into())]);
     Some(button(label, AssignmentMessage::Begin(nth)))
 }
@@ -161,8 +161,8 @@ pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let mut exercises = rows(session, assignment);
     let mut warnings: Vec<String> = attempt_warnings::unsaved(session).into_iter().collect();
     for exercise in &assignment.exercises {
-        if let (Some(given), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.lessons)) {
-            warnings.extend(attempt_warnings::unreadable(lang, given, lesson));
+        if let (Some(attempt), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.lessons)) {
+            warnings.extend(attempt_warnings::unreadable(lang, attempt, lesson));
         }
     }
     let mut attempts = assignment.exercises.iter().filter_map(|it| it.attempt.as_ref());
@@ -178,14 +178,14 @@ pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let unbegun = assignment.exercises.iter().filter(|it| it.attempt.is_none()).count();
     let unfinished = exercises.iter().filter(|row| !row.is_solved).count();
     let counts = [("unsolved", Arg::from(unfinished - unbegun)), ("unbegun", unbegun.into())];
-    let summary = if unfinished == 0 { "assignment-all-solved" } else { "assignment-unfinished" };
+    let summary_id = if unfinished == 0 { "assignment-all-solved" } else { "assignment-unfinished" };
     let name = assignment.student.as_deref()?;
-    let whose = [("name", Arg::from(name)), ("title", title(lang, assignment).into())];
+    let title_args = [("name", Arg::from(name)), ("title", title(lang, assignment).into())];
     Some(HandInView {
-        title: text(lang, "hand-in-whose", &whose),
+        title: text(lang, "hand-in-whose", &title_args),
         tasks: Vec::new(),
         exercises,
-        summary: with_score(session, assignment, text(lang, summary, &counts)),
+        summary: with_score(session, assignment, text(lang, summary_id, &counts)),
         link: format!("{}#{code}", links::short_prefix(&session.page)),
         code,
         warnings,

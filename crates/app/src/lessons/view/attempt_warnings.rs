@@ -44,8 +44,8 @@ fn omitted(session: &Session) -> Option<String> {
 }
 
 /// A message for each unsolved part with an answer that handing in could not read.
-pub(super) fn unreadable(lang: Lang, given: &StudentAttempt, lesson: &Lesson) -> Vec<String> {
-    let parts = given.parts_with_drafts(lesson.steps()).into_iter();
+pub(super) fn unreadable(lang: Lang, attempt: &StudentAttempt, lesson: &Lesson) -> Vec<String> {
+    let parts = attempt.parts_with_drafts(lesson.steps()).into_iter();
     let titles = parts.map(|part| lesson.parts[part].title.as_str());
     titles.map(|title| text(lang, "hand-in-unreadable", &[("part", title.into())])).collect()
 }

@@ -17,13 +17,13 @@ use slotlab_ui_protocol::view::course::{CourseLink, CourseView};
 const CHAPTER_COUNT: usize = 8;
 
 pub(crate) fn draw(session: &Session) -> CourseView {
-    let (mut view, class) = (CourseView::default(), &session.lessons);
-    let progress = progress(class);
+    let (mut view, lessons) = (CourseView::default(), &session.lessons);
+    let progress = progress(lessons);
     if session.lesson_visit().is_none() && session.screen().has_site_links {
         view.offer = Some(offer(session, &progress));
     }
-    if let Some((at, (nth, of))) = class.course_step().zip(steps::position(session)) {
-        (view.header, view.step) = (Some(header(session, at, &progress)), format!("{nth}/{of}"));
+    if let Some((at, (nth, total))) = lessons.course_step().zip(steps::position(session)) {
+        (view.header, view.step) = (Some(header(session, at, &progress)), format!("{nth}/{total}"));
     }
     if session.open_attempt().is_none() {
         view.progress = progress;
@@ -32,48 +32,48 @@ pub(crate) fn draw(session: &Session) -> CourseView {
 }
 
 /// For each chapter, how many steps are done, and of how many.
-pub(crate) fn progress(class: &Lessons) -> Vec<(usize, usize)> {
-    let chapters = &class.course.chapters;
+pub(crate) fn progress(lessons: &Lessons) -> Vec<(usize, usize)> {
+    let chapters = &lessons.course.chapters;
     let count = if chapters.is_empty() { CHAPTER_COUNT } else { chapters.len() };
-    let share = |nth: usize| {
-        let saved = class.progress.chapter(nth);
-        let (done, of) = saved
+    let step_counts = |nth: usize| {
+        let saved = lessons.progress.chapter(nth);
+        let (done, total) = saved
             .map_or((0, 1), |it| (it.part_count.saturating_sub(it.unsolved.len()), it.part_count));
-        let of = chapters.get(nth).map_or(of, |chapter| chapter.steps.len());
-        (done.min(of), of.max(1))
+        let total = chapters.get(nth).map_or(total, |chapter| chapter.steps.len());
+        (done.min(total), total.max(1))
     };
-    (0..count).map(share).collect()
+    (0..count).map(step_counts).collect()
 }
 
 pub(crate) fn button(label: String, msg: Message) -> Button {
     Button::new(label, msg)
 }
 
-pub(crate) fn numbered(lang: Lang, id: &str, index: usize, of: usize) -> String {
-    text(lang, id, &[("nth", Arg::from(index.saturating_add(1))), ("of", of.into())])
+pub(crate) fn numbered(lang: Lang, id: &str, index: usize, total: usize) -> String {
+    text(lang, id, &[("nth", Arg::from(index.saturating_add(1))), ("of", total.into())])
 }
 
 /// Builds the card that starts the course, or continues the course or library lesson that the learner worked on last.
 fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     let (lang, saved) = (session.page.lang, &session.lessons.progress);
-    let say = |id: &str| word(lang, id);
+    let translate = |id: &str| word(lang, id);
     if let Some((id, lesson)) = saved.interrupted_lesson() {
         let open =
-            button(say("course-continue-lesson"), CourseMessage::Lesson(id.into(), None).into());
+            button(translate("course-continue-lesson"), CourseMessage::Lesson(id.into(), None).into());
         let step = numbered(lang, "course-step", lesson.part, lesson.part_count);
-        return CourseLink::new(say("course-welcome-back"), open, step);
+        return CourseLink::new(translate("course-welcome-back"), open, step);
     }
     let Some(at) = saved.course_position().filter(|at| at.chapter < progress.len()) else {
-        let start = button(say("course-offer"), CourseMessage::Continue.into());
-        return CourseLink::new(say("course-offer-for"), start, say("course-offer-detail"));
+        let start = button(translate("course-offer"), CourseMessage::Continue.into());
+        return CourseLink::new(translate("course-offer-for"), start, translate("course-offer-detail"));
     };
-    if progress.iter().all(|(done, of)| done == of) {
-        let open = button(say("course-explore"), CourseMessage::Ending.into());
-        return CourseLink::new(say("course-complete"), open, say("course-explore-detail"));
+    if progress.iter().all(|(done, total)| done == total) {
+        let open = button(translate("course-explore"), CourseMessage::Ending.into());
+        return CourseLink::new(translate("course-complete"), open, translate("course-explore-detail"));
     }
     let label = numbered(lang, "course-continue", at.chapter, progress.len());
     let step = numbered(lang, "course-step", at.step, progress[at.chapter].1);
-    CourseLink::new(say("course-welcome-back"), button(label, CourseMessage::Continue.into()), step)
+    CourseLink::new(translate("course-welcome-back"), button(label, CourseMessage::Continue.into()), step)
 }
 
 #[inline(never)]
@@ -83,11 +83,11 @@ fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> Cou
             Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))),
             time_left(session, progress),
         ),
-        (Some(given), assigned) => {
+        (Some(attempt), assigned) => {
             let msg = assigned.map_or(LessonsMessage::HandIn, |_| {
                 LessonsMessage::Assignment(AssignmentMessage::List)
             });
-            (Message::Lessons(msg), super::hand_in::part_heading(session, given))
+            (Message::Lessons(msg), super::hand_in::part_heading(session, attempt))
         }
     };
     let id = if session.page.is_narrow() { "course-chapter-short" } else { "course-chapter" };
@@ -98,7 +98,7 @@ fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> Cou
 
 pub(crate) fn time_left(session: &Session, progress: &[(usize, usize)]) -> String {
     let chapters = session.lessons.course.chapters.iter().zip(progress);
-    match chapters.map(|(it, (done, of))| (it.minutes * (of - done)).div_ceil(*of)).sum::<usize>() {
+    match chapters.map(|(it, (done, total))| (it.minutes * (total - done)).div_ceil(*total)).sum::<usize>() {
         0 => String::new(),
         minutes => text(session.page.lang, "course-time-left", &[("minutes", minutes.into())]),
     }

@@ -24,25 +24,25 @@ pub fn offer(session: &Session) -> Option<ExerciseOffer> {
 
 fn single_offer(session: &Session) -> Option<ExerciseOffer> {
     let lang = session.page.lang;
-    let class = &session.lessons;
-    let name = class.student.clone();
-    let none = |title: &str, description: String| ExerciseOffer {
+    let lessons = &session.lessons;
+    let name = lessons.student.clone();
+    let message_only = |title: &str, description: String| ExerciseOffer {
         title: word(lang, title),
         description,
         name: name.clone(),
         ..ExerciseOffer::default()
     };
-    if let Some(error) = &class.exercise_error {
-        return Some(none("exercise-wrong", error.description(lang)));
+    if let Some(error) = &lessons.exercise_error {
+        return Some(message_only("exercise-wrong", error.description(lang)));
     }
-    let Some(lesson) = class.offered_lesson() else {
-        let (title, description) = match (class.library().is_empty(), class.has_load_failed) {
+    let Some(lesson) = lessons.offered_lesson() else {
+        let (title, description) = match (lessons.library().is_empty(), lessons.has_load_failed) {
             (true, false) => ("exercise-title", "map-loading"),
             (true, true) => ("exercise-wrong", "map-failed"),
             (false, _) => ("exercise-wrong", "exercise-unknown"),
         };
-        let can_retry = class.library().is_empty() && class.has_load_failed;
-        return Some(ExerciseOffer { can_retry, ..none(title, word(lang, description)) });
+        let can_retry = lessons.library().is_empty() && lessons.has_load_failed;
+        return Some(ExerciseOffer { can_retry, ..message_only(title, word(lang, description)) });
     };
     let parts = lesson.parts[lesson.steps()].iter().map(|part| part.title.as_str());
     let description = parts.filter(|title| *title != lesson.title).collect::<Vec<_>>().join(" → ");
@@ -69,11 +69,11 @@ pub fn hand_in(session: &Session) -> Option<HandInView> {
 }
 
 fn single_hand_in(session: &Session) -> Option<HandInView> {
-    let (given, (lesson, at)) = (session.open_attempt()?, session.lessons.open_lesson()?);
-    let code = given.attempt().to_text();
+    let (attempt, (lesson, at)) = (session.open_attempt()?, session.lessons.open_lesson()?);
+    let code = attempt.attempt().to_text();
     let fits = Submission::read(&code).is_ok();
     let args =
-        [("name", Arg::from(given.hand_in.name.as_str())), ("title", lesson.title.as_str().into())];
+        [("name", Arg::from(attempt.hand_in.name.as_str())), ("title", lesson.title.as_str().into())];
     let tasks = lesson.parts.iter().enumerate().skip(lesson.steps().start);
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
     let task = |(nth, part): (usize, &Part)| {
@@ -83,11 +83,11 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
         } else {
             Message::Lessons(LessonsMessage::GoToPart(nth))
         };
-        let is_solved = fits && given.has_solved(nth);
+        let is_solved = fits && attempt.has_solved(nth);
         HandInTask { title: part.title.clone(), return_message: (!is_solved).then_some(back) }
     };
     let mut warnings = attempt_warnings::for_exercise(session);
-    warnings.extend(attempt_warnings::unreadable(session.page.lang, given, lesson));
+    warnings.extend(attempt_warnings::unreadable(session.page.lang, attempt, lesson));
     warnings.extend((!fits).then(|| word(session.page.lang, "hand-in-too-large")));
     Some(HandInView {
         title: text(session.page.lang, "hand-in-whose", &args),
@@ -101,11 +101,11 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
 }
 
 /// The heading above a part: the student's name, and their points once they have any.
-pub(crate) fn part_heading(session: &Session, given: &StudentAttempt) -> String {
-    let args = [("name", given.hand_in.name.as_str().into())];
+pub(crate) fn part_heading(session: &Session, attempt: &StudentAttempt) -> String {
+    let args = [("name", attempt.hand_in.name.as_str().into())];
     let student = text(session.page.lang, "exercise-of", &args);
-    let open = session.lessons.open_lesson().filter(|_| given.log.has_points);
-    match open.map(|it| given.score(it.0)).filter(|it| it.0 != 0) {
+    let open = session.lessons.open_lesson().filter(|_| attempt.log.has_points);
+    match open.map(|it| attempt.score(it.0)).filter(|it| it.0 != 0) {
         Some(points) => format!("{student} · {}", points_text(session.page.lang, points)),
         None => student,
     }

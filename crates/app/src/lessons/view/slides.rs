@@ -86,15 +86,15 @@ fn interpolate(session: &Session, when: ValuesAt, text: &str) -> Rich {
 fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> {
     let (state, lang) = (session.lesson_state(), session.page.lang);
     let (part, cursor) = (state.part()?, state.cursor()?);
-    let seen = if let PartPhase::Watched(seeing) = session.lessons.active.as_ref()?.phase {
-        Some(seeing)
+    let watched = if let PartPhase::Watched(prediction) = session.lessons.active.as_ref()?.phase {
+        Some(prediction)
     } else {
         None
     };
     Some(match (cursor, &part.task) {
         (Cursor::FollowUp(_) | Cursor::Answered, _) => {
             let (why, rich) = (part.why_question()?, |it: &String| {
-                interpolate(session, seen.map_or(ValuesAt::Now, ValuesAt::End), it)
+                interpolate(session, watched.map_or(ValuesAt::Now, ValuesAt::End), it)
             });
             let mut view = vote(
                 lang,
@@ -121,7 +121,7 @@ fn step(session: &Session, presentation: &Presentation) -> Option<SlideContent> 
                 predict.choices.iter().map(|it| rich(&it.0)).collect(),
             );
             if let Some(happened) =
-                seen.and_then(|it| it.outcome).filter(|_| Cursor::Result(0) < cursor)
+                watched.and_then(|it| it.outcome).filter(|_| Cursor::Result(0) < cursor)
             {
                 view.choices.get_mut(happened)?.verdict = Some(word(lang, "classroom-happened"));
             }
@@ -200,7 +200,7 @@ fn opening(session: &Session, Presentation { deck, saved }: &Presentation) -> Te
 
 fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Option<TextSlide> {
     let ((lesson, at), part) = (session.lessons.open_lesson()?, session.lesson_state().part()?);
-    let (say, rich) = (
+    let (translate, rich) = (
         |id| word(session.page.lang, id),
         |it: &str| interpolate(session, ValuesAt::PartStart, it),
     );
@@ -210,9 +210,9 @@ fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Opti
     let is_listed =
         lesson.challenge.is_some() && session.lessons.library().iter().any(|it| it.id == lesson.id);
     let is_file = links::is_file(&session.page);
-    let end =
+    let link_suffix =
         if is_listed && !is_file { format!("?lesson={}", lesson.id) } else { handout.to_link() };
-    let mut link = link(session, &end, "present-open-task");
+    let mut link = link(session, &link_suffix, "present-open-task");
     if is_listed && is_file {
         link.code = Err(text(
             session.page.lang,
@@ -221,9 +221,9 @@ fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Opti
         ));
     }
     let toggle = match countdown {
-        Countdown::Paused { .. } => (say("present-timer-resume"), TimerAction::Run),
+        Countdown::Paused { .. } => (translate("present-timer-resume"), TimerAction::Run),
         Countdown::New { .. } | Countdown::Running { .. } => {
-            (say("present-timer-pause"), TimerAction::Pause)
+            (translate("present-timer-pause"), TimerAction::Pause)
         }
     };
     Some(TextSlide {
@@ -232,14 +232,14 @@ fn your_turn(session: &Session, handout: &Handout, countdown: Countdown) -> Opti
             Task::Exercise(it) => it.goals.iter().chain(&it.rules).map(|it| rich(&it.0)).collect(),
             Task::Read | Task::Predict(_) => Vec::new(),
         },
-        note: at.values.as_ref().map(|_| say("present-sample")).unwrap_or_default(),
+        note: at.values.as_ref().map(|_| translate("present-sample")).unwrap_or_default(),
         warning: warning(session),
         link: Some(link),
         timer: Some(TimerView {
             countdown,
-            label: say("present-timer"),
-            expired_label: say("present-timer-over"),
-            buttons: [toggle, (say("present-timer-add"), TimerAction::AddMinute)],
+            label: translate("present-timer"),
+            expired_label: translate("present-timer-over"),
+            buttons: [toggle, (translate("present-timer-add"), TimerAction::AddMinute)],
         }),
         ..TextSlide::default()
     })
@@ -276,15 +276,15 @@ fn exercises(lang: Lang, deck: &Deck) -> Vec<Rich> {
     titles.into_iter().map(|it| Rich(vec![RichPiece::Text(it)])).collect()
 }
 
-fn link(session: &Session, end: &str, label: &str) -> SlideLink {
-    let (lang, address) = (session.page.lang, links::prefix(&session.page) + end);
+fn link(session: &Session, suffix: &str, label_id: &str) -> SlideLink {
+    let (lang, address) = (session.page.lang, links::prefix(&session.page) + suffix);
     if links::is_file(&session.page) {
         let code = Err(word(lang, "present-paste"));
-        return SlideLink { address, href: end.to_owned(), label: word(lang, label), code };
+        return SlideLink { address, href: suffix.to_owned(), label: word(lang, label_id), code };
     }
     let short = address.trim_start_matches("https://").trim_start_matches("http://");
     SlideLink {
-        label: if short.len() <= MAX_TYPED_ADDRESS { short.into() } else { word(lang, label) },
+        label: if short.len() <= MAX_TYPED_ADDRESS { short.into() } else { word(lang, label_id) },
         code: qr::of(&address)
             .ok_or_else(|| qr::missing_reason(lang, &address).unwrap_or_default()),
         href: address.clone(),

@@ -20,13 +20,13 @@ pub(crate) fn position(session: &Session) -> Option<(usize, usize)> {
 pub(crate) fn next(session: &Session) -> Option<Button> {
     let Some(at) = session.lessons.course_step() else { return next_lesson(session) };
     let (lang, course) = (session.page.lang, &session.lessons.course);
-    let titled = |id: &str, title: &str| text(lang, id, &[("title", title.into())]);
+    let with_title = |id: &str, title: &str| text(lang, id, &[("title", title.into())]);
     let label = match session.lesson_state().adjacent_steps().1 {
         Some(next) if next.chapter != at.chapter => {
-            titled("course-next-chapter", &course.chapters[next.chapter].title)
+            with_title("course-next-chapter", &course.chapters[next.chapter].title)
         }
         Some(next) => {
-            course.part(next).map(|(it, part)| titled("lesson-next", &it.parts[part].title))?
+            course.part(next).map(|(it, part)| with_title("lesson-next", &it.parts[part].title))?
         }
         // An assignment of an earlier edition goes on with exercises that have left the course.
         None if session.assigned_position() < session.next_assigned().map(|it| it.0) => {
@@ -93,8 +93,8 @@ pub(crate) fn address(session: &Session) -> Option<String> {
     }
     let pending = state.pending.clone().filter(|it| !matches!(it, Destination::Button(_)));
     // A shared solution gets its entry in the history only once it has opened.
-    let opening = session.learning.challenges.received.iter().any(|it| it.is_opening);
-    let screen = opening
+    let is_opening = session.learning.challenges.received.iter().any(|it| it.is_opening);
+    let screen = is_opening
         .then_some(ChallengeScreen::Received)
         .or(session.learning.challenges.screen)
         .map(Destination::Screen);

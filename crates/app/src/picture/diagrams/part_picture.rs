@@ -47,8 +47,8 @@ impl PartPicture {
     /// Updates the state from the run. Returns the part's initial and current view if the part or its phase has
     /// changed.
     #[inline(never)]
-    pub(crate) fn sync<'a>(&mut self, run: &Run, class: &'a Lessons) -> Option<[&'a PartView; 2]> {
-        let (lesson, at) = class.open_lesson().filter(|_| !class.is_headless)?;
+    pub(crate) fn sync<'a>(&mut self, run: &Run, lessons: &'a Lessons) -> Option<[&'a PartView; 2]> {
+        let (lesson, at) = lessons.open_lesson().filter(|_| !lessons.is_headless)?;
         let part = Some((run.instance_id(), at.part, at.part_start()));
         if self.part != part {
             // A restored part is already past its beginning, so look up the world as it was then.
@@ -58,8 +58,8 @@ impl PartPicture {
                 .filter(|it| *it < run.world().now());
             let earlier = start.and_then(|it| run.timeline().find_world(it, it, &|_| true));
             let world = earlier.as_ref().unwrap_or(run.world());
-            let service = world.availability();
-            let (roles, owners) = (roles(run, world, &service), service.owners());
+            let availability = world.availability();
+            let (roles, owners) = (roles(run, world, &availability), availability.owners());
             let is_replaced =
                 |ix: &ContainerIx| role_of(world, *ix).1.is_some() && !owners.contains(ix);
             let replaced = run.shown_servers().iter().copied().filter(is_replaced).collect();
@@ -67,7 +67,7 @@ impl PartPicture {
         }
         let before =
             self.synced_at.replace((at.is_answered(), run.timeline().availability().len()));
-        let view = (before != self.synced_at).then(|| class.part_view())??;
+        let view = (before != self.synced_at).then(|| lessons.part_view())??;
         if view.picture == Some(LessonPicture::Create) {
             self.create = CreateSteps::of_run(run);
         }
@@ -78,12 +78,12 @@ impl PartPicture {
 
 /// Returns each server's role, even in an unfinished cluster. Before any slot is assigned, the predicted roles are
 /// used.
-fn roles(run: &Run, world: &World, service: &SlotAvailability) -> Vec<FutureRole> {
-    let (servers, owners) = (run.shown_servers(), service.owners());
+fn roles(run: &Run, world: &World, availability: &SlotAvailability) -> Vec<FutureRole> {
+    let (servers, owners) = (run.shown_servers(), availability.owners());
     let role = |(&ix, &forecast): (&ContainerIx, &FutureRole)| {
-        let spans = service.spans.iter().rev().filter(|span| span.owner == Some(ix));
+        let spans = availability.spans.iter().rev().filter(|span| span.owner == Some(ix));
         let largest = spans.max_by_key(|span| span.last.number() - span.first.number());
-        let master = shard_of(world, service, ix);
+        let master = shard_of(world, availability, ix);
         match (largest, servers.iter().position(|it| *it == master && owners.contains(it))) {
             (Some(span), _) => {
                 FutureRole::Master { first: span.first.number(), last: span.last.number() }
@@ -97,8 +97,8 @@ fn roles(run: &Run, world: &World, service: &SlotAvailability) -> Vec<FutureRole
 }
 
 /// The keys of the commands that were typed in the open part, the newest first.
-pub(crate) fn typed_keys(run: &Run, class: &Lessons) -> Vec<Bytes> {
-    let since = class.active.as_ref().and_then(ActiveLesson::part_start).map(|begin| begin.at);
+pub(crate) fn typed_keys(run: &Run, lessons: &Lessons) -> Vec<Bytes> {
+    let since = lessons.active.as_ref().and_then(ActiveLesson::part_start).map(|begin| begin.at);
     let keys = |operation: &Operation| match &operation.command[..] {
         [name, sub, key]
             if name.eq_ignore_ascii_case(b"cluster") && sub.eq_ignore_ascii_case(b"keyslot") =>

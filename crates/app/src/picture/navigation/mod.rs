@@ -127,12 +127,12 @@ impl Navigation {
         run: Option<&Run>,
         playback: &Playback,
         page: &Page,
-        class: &Lessons,
+        lessons: &Lessons,
         has_pins: bool,
         figure: Option<&Figure>,
     ) {
-        if let Some(run) = run.filter(|_| class.active.is_some())
-            && let Some(views) = self.picture.sync(run, class)
+        if let Some(run) = run.filter(|_| lessons.active.is_some())
+            && let Some(views) = self.picture.sync(run, lessons)
         {
             self.show_part(views);
         }
@@ -145,11 +145,11 @@ impl Navigation {
                     may_animate: draws_hops && !page.prefers_reduced_motion && !self.is_text,
                     ring_needs_world: (self.view() != StageKind::Requests).then_some(has_pins),
                 };
-                let part = class.active.as_ref();
+                let part = lessons.active.as_ref();
                 let is_about_pin = has_pins && self.view() == StageKind::Ring;
-                let prepared = figure.filter(|_| is_about_pin).and_then(Figure::end_of_setup);
+                let setup_end = figure.filter(|_| is_about_pin).and_then(Figure::end_of_setup);
                 self.requests.index.since =
-                    part.and_then(|it| it.part_start()).map(|it| it.at).or(prepared);
+                    part.and_then(|it| it.part_start()).map(|it| it.at).or(setup_end);
                 self.requests.is_question_open =
                     part.is_some_and(|it| matches!(it.phase, PartPhase::Predicting { .. }));
                 self.requests.sync(run, clock);

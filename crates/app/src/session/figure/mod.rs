@@ -131,13 +131,13 @@ fn begin(session: &mut Session) {
 
 /// Repeats the presses and the position that the address names, or else starts a replay.
 fn restore(session: &mut Session) {
-    let pairs = session.navigation.embed_address.clone();
-    let pressed = address::value(&pairs, PRESSED_OPTION).unwrap_or_default().split(',');
+    let options = session.navigation.embed_address.clone();
+    let pressed = address::value(&options, PRESSED_OPTION).unwrap_or_default().split(',');
     for index in pressed.filter_map(|it| it.parse().ok()).take(press::MAX_PRESSES) {
         press::press(session, index);
     }
     skip_to_end(session);
-    match address::value(&pairs, POSITION_OPTION).and_then(|it| it.parse().ok()) {
+    match address::value(&options, POSITION_OPTION).and_then(|it| it.parse().ok()) {
         Some(position) => seek(session, position),
         None if session.page.prefers_reduced_motion => {}
         None => play_from_start(session),
@@ -248,7 +248,7 @@ pub(super) fn limit_time(session: &mut Session) {
     let (limit, is_over) = match figure.timing {
         _ if figure.start.is_none() || playback.wall_us < figure.paused_until => (Some(now), false),
         Timing::Until(end) => (Some(end), end <= now),
-        Timing::WhileEventful(least) => (None, least <= now && !is_eventful(session, run)),
+        Timing::WhileEventful(earliest_end) => (None, earliest_end <= now && !is_eventful(session, run)),
         Timing::Free => (None, false),
     };
     session.playback.limit = limit;

@@ -47,14 +47,14 @@ pub(super) fn press(session: &mut Session, index: usize) {
         return;
     };
     let lines = button.lines.clone();
-    let interrupted = playing_at(session, index);
+    let interrupted_at = playing_at(session, index);
     skip_to_end(session);
     start_after_requests(session);
-    let again = lines.iter().rposition(|it| *it == LessonLine::Restart);
-    if again.is_some() {
+    let restart_line = lines.iter().rposition(|it| *it == LessonLine::Restart);
+    if restart_line.is_some() {
         rewind(session);
     }
-    let lines = &lines[again.map_or(0, |it| it + 1)..];
+    let lines = &lines[restart_line.map_or(0, |it| it + 1)..];
     if lines.is_empty() {
         return super::play_from_start(session);
     }
@@ -71,7 +71,7 @@ pub(super) fn press(session: &mut Session, index: usize) {
             skip_to_end(session);
             session.notice = Some(why);
             // A double press would otherwise skip what the first one shows.
-            if let Some(moment) = interrupted.filter(|_| again.is_none()) {
+            if let Some(moment) = interrupted_at.filter(|_| restart_line.is_none()) {
                 session.playback_handler().seek(moment);
                 session.playback.play();
                 let Some(figure) = &mut session.embed.figure else { return };
@@ -126,11 +126,11 @@ fn start_after_requests(session: &mut Session) {
 /// Plays what a press has done between these moments.
 fn show(session: &mut Session, at: Time, end: Time) {
     let Some(run) = &session.run else { return };
-    let has_beats = run.narration_steps().last().is_some_and(|it| at < it.at);
-    let is_played = (has_beats || at + MIN_PLAYED < end) && !session.page.prefers_reduced_motion;
+    let has_narration = run.narration_steps().last().is_some_and(|it| at < it.at);
+    let is_played = (has_narration || at + MIN_PLAYED < end) && !session.page.prefers_reduced_motion;
     // The hops of a write hide the election that loses it, so the press begins at the loss.
-    let drawn = session.navigation.requests.drawn(run).filter(|it| it.started_at < at);
-    let first = drawn.and_then(|it| it.lost_at()).unwrap_or(at).max(at);
+    let drawn_request = session.navigation.requests.drawn(run).filter(|it| it.started_at < at);
+    let first = drawn_request.and_then(|it| it.lost_at()).unwrap_or(at).max(at);
     session.playback_handler().seek(if is_played { first } else { end });
     session.playback.play();
 }
@@ -147,11 +147,11 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
     }
     let mut reply = None;
     for line in lines {
-        let logged = session.run.as_ref().map_or(0, |run| run.log().len());
+        let log_len = session.run.as_ref().map_or(0, |run| run.log().len());
         run_line(session, line)?;
         if let (Some(DataLine::Send(request)), Some(run)) = (DataLine::of(line), &session.run) {
             reply =
-                request.commands.last().map(|it| [requests::line(it), printed_since(run, logged)]);
+                request.commands.last().map(|it| [requests::line(it), printed_since(run, log_len)]);
         }
         if let LessonLine::Type(typed) = line {
             session.perform(&LessonLine::Wait(REPLY_TIMEOUT_US));
@@ -162,8 +162,8 @@ fn run_lines(session: &mut Session, lines: &[LessonLine]) -> Result<Option<[Stri
 }
 
 /// The last line that a program has printed after this many entries of the log.
-fn printed_since(run: &Run, logged: usize) -> String {
-    let outputs = run.log().iter().skip(logged).filter_map(|it| match &it.kind {
+fn printed_since(run: &Run, log_len: usize) -> String {
+    let outputs = run.log().iter().skip(log_len).filter_map(|it| match &it.kind {
         EntryKind::Output(output) => Some(String::from_utf8_lossy(&output.bytes)),
         _ => None,
     });
@@ -204,7 +204,7 @@ fn run_line(session: &mut Session, line: &LessonLine) -> Result<(), Notice> {
     session.playback.pause();
     let mark = session.run.as_ref().map(Run::mark);
     let error = match parsed {
-        // A reader does not know the script's words, with which a lesson's errors begin.
+        // Not `session.perform`: a lesson's errors begin with script words that a reader does not know.
         ParsedLine::Nodes(line) => node_line::perform(session, line).err(),
         ParsedLine::Remaining(actions) => {
             for action in actions {

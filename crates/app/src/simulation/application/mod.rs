@@ -38,8 +38,8 @@ pub(crate) struct ApplicationPanel {
 }
 
 impl ApplicationPanel {
-    pub(crate) fn restore(kept: &BrowserState) -> ApplicationPanel {
-        let saved = kept.local_storage.get(REPLAY_CLIENT_KEY);
+    pub(crate) fn restore(stored: &BrowserState) -> ApplicationPanel {
+        let saved = stored.local_storage.get(REPLAY_CLIENT_KEY);
         let saved_replay = saved.and_then(|text| ClientConfig::parse(text).ok());
         ApplicationPanel { saved_replay, ..ApplicationPanel::default() }
     }

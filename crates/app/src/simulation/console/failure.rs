@@ -37,13 +37,13 @@ pub(crate) fn first_command<'a>(run: &'a Run, typed: &Entry) -> Option<&'a Opera
     let history = run.world().history();
     let later = first_operation_after(history, typed.id)..history.end();
     // The programs of a script are clients of their own, which start after it.
-    let is_own = |it: &Operation| match typed.kind {
+    let is_from_line = |it: &Operation| match typed.kind {
         EntryKind::Action(Action::Type { client, .. }) => client <= it.client,
         _ => true,
     };
     later
         .filter_map(|it| history.numbered(it))
-        .find(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary && is_own(it))
+        .find(|it| it.kind == ClientKind::RedisCli && !it.is_auxiliary && is_from_line(it))
 }
 
 /// The lines that were typed from this index of the log on and have failed.
@@ -82,10 +82,10 @@ fn failure<'a>(run: &'a Run, typed: &Entry, next: Option<EntryId>) -> Option<Fai
         is_meanwhile && is_own && !it.is_auxiliary && !is_workload
     });
     // A script may retry after other errors, but `ERR` means that a command is wrong.
-    let last = own
+    let rejected = own
         .max_by_key(|it| it.error_code() == Some("ERR"))
         .filter(|it| it.outcome == Outcome::Rejected)?;
-    Some(Failure::Rejected(last.error_code()))
+    Some(Failure::Rejected(rejected.error_code()))
 }
 
 /// Whether the console or redis-cli answered a line with an error, without running it.

@@ -27,8 +27,8 @@ impl FallbackNode {
     /// The node that was offered instead of `silent`, if it still answers.
     pub(crate) fn fallback_for(self, run: &Run, silent: ContainerIx) -> Option<ContainerIx> {
         let (_, to) = self.nodes.filter(|(from, _)| *from == silent)?;
-        let answers = run.shown_servers().contains(&to)
+        let is_answering = run.shown_servers().contains(&to)
             && availability::silence_reason_for_new_cli(run, to).is_none();
-        answers.then_some(to)
+        is_answering.then_some(to)
     }
 }

@@ -35,8 +35,8 @@ impl Run {
     pub fn foreground(&self) -> Option<Foreground> {
         let log = self.log();
         let index = self.index();
-        let left = |client| index.exit_code(client, log.len()) == Some(0);
-        self.branch_data().terminals.foreground(self.world(), log.last()?.id, left)
+        let has_exited = |client| index.exit_code(client, log.len()) == Some(0);
+        self.branch_data().terminals.foreground(self.world(), log.last()?.id, has_exited)
     }
     /// Whether the user has started this client in the console.
     pub(crate) fn is_terminal(&self, client: ClientId) -> bool {
@@ -45,8 +45,8 @@ impl Run {
     /// The most recently started console program that is running and not waiting for input.
     pub fn busy(&self) -> Option<ClientId> {
         let busy = self.world().clients().filter(|view| {
-            let typed = self.branch_data().terminals.get(view.id).is_some();
-            typed && view.is_program && view.prompt.is_none()
+            let is_terminal = self.branch_data().terminals.get(view.id).is_some();
+            is_terminal && view.is_program && view.prompt.is_none()
         });
         busy.last().map(|view| view.id)
     }
@@ -84,9 +84,9 @@ impl Run {
                     | Action::Script { at: Place::Container(_), mode: ScriptMode::Terminal, .. }
             )
         };
-        let stays = announces_container_name(spec, node)
+        let runs_in_container = announces_container_name(spec, node)
             && self.timeline().applied_actions().iter().any(is_inside);
-        let Some(port) = address::port(spec, node).filter(|_| stays) else { return (at, argv) };
+        let Some(port) = address::port(spec, node).filter(|_| runs_in_container) else { return (at, argv) };
         argv.pop();
         argv.push(port.to_string());
         (Place::Container(node), argv)
@@ -95,16 +95,16 @@ impl Run {
     /// logged in.
     pub(crate) fn given_password(&self, node: ContainerIx) -> Option<&str> {
         let password = self.world().node(node)?.config().requirepass.as_ref()?;
-        let description = |(_, action): &(_, Action)| match action {
+        let has_password = |(_, action): &(_, Action)| match action {
             Action::OpenClient { argv, .. } => argv
                 .windows(2)
-                .any(|two| ["-a", "--pass"].contains(&&*two[0]) && two[1] == *password),
+                .any(|pair| ["-a", "--pass"].contains(&&*pair[0]) && pair[1] == *password),
             Action::Type { line, .. } => {
                 line.to_lowercase().starts_with("auth ") && line.contains(password)
             }
             _ => false,
         };
-        self.timeline().applied_actions().iter().any(description).then_some(password)
+        self.timeline().applied_actions().iter().any(has_password).then_some(password)
     }
 
     /// Computes an action's effect on the foreground program. Call it before the action is applied.
@@ -143,34 +143,34 @@ impl Run {
     pub(crate) fn record_foreground_change(
         &mut self,
         change: ForegroundChange,
-        done: ActionResult,
+        result: ActionResult,
     ) {
         let data = self.branch_data_mut();
         match change {
             ForegroundChange::Script(is_background) => {
-                data.record_reply(EntryId(done.entry.0 - 1), ShellReply::Program(Vec::new()));
-                if let Some(client) = done.client {
-                    data.terminals.open_script(done.entry, client, is_background);
+                data.record_reply(EntryId(result.entry.0 - 1), ShellReply::Program(Vec::new()));
+                if let Some(client) = result.client {
+                    data.terminals.open_script(result.entry, client, is_background);
                 }
             }
             ForegroundChange::None | ForegroundChange::Opened(None, _) => {}
             ForegroundChange::Typed(client, prompt) => {
-                data.terminals.typed(done.entry, client);
-                data.record_prompt(done.entry, Some(client), prompt);
+                data.terminals.typed(result.entry, client);
+                data.record_prompt(result.entry, Some(client), prompt);
             }
-            ForegroundChange::Shell(prompt, answer) => {
-                match answer.effect {
-                    LineEffect::Enter(ix) => data.terminals.enter(done.entry, ix),
-                    LineEffect::Leave => data.terminals.leave(done.entry),
+            ForegroundChange::Shell(prompt, line_result) => {
+                match line_result.effect {
+                    LineEffect::Enter(ix) => data.terminals.enter(result.entry, ix),
+                    LineEffect::Leave => data.terminals.leave(result.entry),
                     LineEffect::Nothing | LineEffect::Act(_) => {}
                 }
-                data.record_prompt(done.entry, None, prompt);
-                data.record_reply(done.entry, answer.reply);
+                data.record_prompt(result.entry, None, prompt);
+                data.record_reply(result.entry, line_result.reply);
             }
             ForegroundChange::Opened(Some((node, follows_redirects)), is_interactive) => {
                 let open = |client| Terminal { client, node, follows_redirects, is_interactive };
-                if let Some(terminal) = done.client.map(open) {
-                    data.terminals.open(done.entry, terminal);
+                if let Some(terminal) = result.client.map(open) {
+                    data.terminals.open(result.entry, terminal);
                 }
             }
         }
@@ -181,11 +181,11 @@ impl Run {
         let shown = self.world().clients().find(|view| view.id == client);
         let shown =
             shown.and_then(|view| view.prompt).or_else(|| self.branch_data().last_prompt(client));
-        let fresh = || {
-            let own = self.branch_data().terminals.get(client)?;
-            Some(initial_prompt(&self.cli_invocation(own.node, own.follows_redirects).1))
+        let initial = || {
+            let terminal = self.branch_data().terminals.get(client)?;
+            Some(initial_prompt(&self.cli_invocation(terminal.node, terminal.follows_redirects).1))
         };
-        shown.map(str::to_owned).or_else(fresh).unwrap_or_default()
+        shown.map(str::to_owned).or_else(initial).unwrap_or_default()
     }
 }
 
@@ -200,9 +200,9 @@ pub(crate) fn cli_target(run: &Run, place: Place, argv: &[String]) -> Option<(Co
     let host = value("-h").unwrap_or("127.0.0.1");
     let spec = run.world().spec();
     let node = port.and_then(|port| address::server_at(spec, place, host, port));
-    let near = match place {
+    let local_server = match place {
         Place::Host => None,
         Place::Container(ix) => run.shown_servers().contains(&ix).then_some(ix),
     };
-    Some((node.or(near).or(run.shown_servers().first().copied())?, follow))
+    Some((node.or(local_server).or(run.shown_servers().first().copied())?, follow))
 }

@@ -100,7 +100,7 @@ impl ConsoleHandler<'_> {
     ///
     /// A line runs at the moment that is on the screen, even after a rewind.
     pub(crate) fn submit(&mut self) {
-        let blank = self.line_editor.line.trim().is_empty() && !self.line_editor.is_searching();
+        let is_blank = self.line_editor.line.trim().is_empty() && !self.line_editor.is_searching();
         let (line, was_pasted) =
             (self.line_editor.take(), std::mem::take(&mut self.queue.was_pasted));
         let is_typed_cli =
@@ -110,7 +110,7 @@ impl ConsoleHandler<'_> {
         {
             self.type_to(client, line);
             self.await_reply(PanelAutoOpen::Armed);
-        } else if !blank || self.queue.unfinished.is_some() {
+        } else if !is_blank || self.queue.unfinished.is_some() {
             self.enqueue(&line);
         } else if let Some(Suggestion::Line(line)) =
             self.prompt().suggestion().filter(|_| !was_pasted && self.prompt().is_at_command())
@@ -152,11 +152,11 @@ impl ConsoleHandler<'_> {
 
     /// Sends a line to the foreground program, or to the shell if it is a shell command.
     pub(super) fn send_to_foreground(&mut self, line: String) {
-        let Some(front) = self.prompt().foreground() else { return };
-        let client = match front {
+        let Some(program) = self.prompt().foreground() else { return };
+        let client = match program {
             Foreground::Cli(client) if self.takes_any_line(client, &line) => Some(client),
-            _ if is_shell_command(&line) => return self.send_to_shell(front, line),
-            Foreground::Shell(_) => return self.send_to_shell(front, line),
+            _ if is_shell_command(&line) => return self.send_to_shell(program, line),
+            Foreground::Shell(_) => return self.send_to_shell(program, line),
             Foreground::Cli(client) => Some(client),
             Foreground::NewCli(node) => self.connect(node),
         };
@@ -197,24 +197,24 @@ impl ConsoleHandler<'_> {
     }
 
     /// Runs a shell line: records it in the run, then applies the actions that it results in.
-    pub(super) fn send_to_shell(&mut self, front: Foreground, line: String) {
+    pub(super) fn send_to_shell(&mut self, program: Foreground, line: String) {
         self.find_tip();
         self.copy_changed_configs(&line);
         self.copy_image_tags(&line);
         let Some(run) = &self.cx.run else { return };
-        let at = shell::place(run, front, &line);
+        let at = shell::place(run, program, &line);
         let LineEffect::Act(actions) = shell::evaluate(run, &line, at).effect else {
             *self.console_node = None;
             self.cx.act(Action::Shell { at, line });
             return;
         };
         let is_script = actions.iter().any(|it| matches!(it, Action::Script { .. }));
-        let mut all =
+        let mut first_actions =
             if is_script { run.world().file_updates(self.files, &line, at) } else { Vec::new() };
-        all.push(Action::Shell { at, line });
+        first_actions.push(Action::Shell { at, line });
         *self.console_node = None;
-        for action in all.into_iter().chain(actions) {
-            if let Some(client) = self.cx.act(action).and_then(|done| done.client) {
+        for action in first_actions.into_iter().chain(actions) {
+            if let Some(client) = self.cx.act(action).and_then(|result| result.client) {
                 self.wait_for_prompt(client);
             }
         }
@@ -231,11 +231,11 @@ impl ConsoleHandler<'_> {
         if self.cx.playback.playing {
             return;
         }
-        let wall = self.cx.playback.wall_us;
+        let wall_us = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return };
         let end = run.world().now() + WAIT_TIMEOUT;
         while run.world().now() < end && !run.is_at_prompt(client) {
-            run.advance(run.world().now().plus_micros(100), wall);
+            run.advance(run.world().now().plus_micros(100), wall_us);
         }
         // Even this short wait can include a whole election, so bring the narration up to date.
         self.cx.playback.sync_after_reply(run, self.cx.page.lang);
@@ -273,9 +273,9 @@ impl ConsoleHandler<'_> {
     fn connect(&mut self, node: ContainerIx) -> Option<ClientId> {
         let run = self.cx.run.as_ref()?;
         let (at, mut argv) = run.cli_invocation(node, self.follows_redirects);
-        let bound = run.world().node(node).map_or(&[][..], |it| &it.config().bind[..]);
+        let bind_ips = run.world().node(node).map_or(&[][..], |it| &it.config().bind[..]);
         if at != Place::Host
-            && let [ip] = bound
+            && let [ip] = bind_ips
             && !ip.is_loopback()
             && !ip.is_unspecified()
         {
@@ -308,13 +308,13 @@ impl ConsoleHandler<'_> {
         if std::mem::take(self.queue).unfinished.is_some() {
             return;
         }
-        let question = match self.prompt().foreground() {
+        let asking_client = match self.prompt().foreground() {
             Some(Foreground::Cli(client)) => Some(client),
             Some(Foreground::NewCli(_) | Foreground::Shell(_)) | None => None,
         };
         let Some(run) = &self.cx.run else { return };
-        let question = question.filter(|&client| !run.is_at_command(client));
-        if let Some(client) = question.or_else(|| run.busy()) {
+        let asking_client = asking_client.filter(|&client| !run.is_at_command(client));
+        if let Some(client) = asking_client.or_else(|| run.busy()) {
             self.end_with_ctrl_c(client);
         } else if self.is_following() {
             // It also ends `docker compose logs -f`.
@@ -360,9 +360,9 @@ impl ConsoleHandler<'_> {
         {
             return self.line_editor.set(line);
         }
-        let redis = self.prompt().types_to_redis();
+        let is_redis = self.prompt().types_to_redis();
         let Some(run) = &self.cx.run else { return };
-        self.line_editor.complete(|line| complete::lines(run, line, redis));
+        self.line_editor.complete(|line| complete::lines(run, line, is_redis));
     }
 
     /// Handles Ctrl-L: clears the screen.
@@ -391,10 +391,10 @@ impl ConsoleHandler<'_> {
 
     /// Points the console at a node and focuses the prompt.
     pub(crate) fn select_node(&mut self, node: ContainerIx) {
-        let front = self.prompt().foreground();
+        let program = self.prompt().foreground();
         *self.console_node = Some(node);
         // Leaving a partition's far side is part of the run.
-        if self.cx.run.iter().any(|run| client_side::node_beside(run, front).is_some()) {
+        if self.cx.run.iter().any(|run| client_side::node_beside(run, program).is_some()) {
             self.open(node);
         }
         self.cx.effects.push(Effect::Focus("cli"));
@@ -438,10 +438,10 @@ impl ConsoleHandler<'_> {
     }
 
     /// Pauses a run that has reached its size limit and interrupts programs that print endlessly, with a notice.
-    /// `sought` is true after a seek.
-    pub(crate) fn enforce_limits(&mut self, sought: bool) {
-        let moved = sought || self.cx.playback.playing;
-        if moved && self.cx.run.as_ref().is_some_and(Run::is_full) {
+    /// `is_seek` is true after a seek.
+    pub(crate) fn enforce_limits(&mut self, is_seek: bool) {
+        let has_moved = is_seek || self.cx.playback.playing;
+        if has_moved && self.cx.run.as_ref().is_some_and(Run::is_full) {
             self.cx.playback.pause();
             *self.cx.notice = Some(Notice::RunFull);
         }
@@ -456,7 +456,7 @@ impl ConsoleHandler<'_> {
 fn has_long_reply(run: &Run) -> bool {
     let log = run.log();
     let Some(&typed) = until(run.index().typed(), log.len()).last() else { return false };
-    let said = run.reply(&log[typed]).map_or(0, |reply| match reply {
+    let reply_lines = run.reply(&log[typed]).map_or(0, |reply| match reply {
         ShellReply::Text(text) => text.lines().count(),
         ShellReply::Plan(plan) => plan.steps.len() + 1,
         ShellReply::Logs(..) | ShellReply::Help => LINES_ABOVE_PROMPT,
@@ -465,11 +465,11 @@ fn has_long_reply(run: &Run) -> bool {
         | ShellReply::Unknown(_)
         | ShellReply::NoDocker => 0,
     });
-    let shown = until(run.index().terminals(), log.len());
-    let after = &shown[shown.partition_point(|&place| place <= typed)..];
-    let mut lines = 1 + said;
-    for &place in after {
-        if let EntryKind::Output(output) = &log[place].kind {
+    let terminal_entries = until(run.index().terminals(), log.len());
+    let after = &terminal_entries[terminal_entries.partition_point(|&log_index| log_index <= typed)..];
+    let mut lines = 1 + reply_lines;
+    for &log_index in after {
+        if let EntryKind::Output(output) = &log[log_index].kind {
             lines += output.notes.len() + output.bytes.iter().filter(|&&it| it == b'\n').count();
         }
         if LINES_ABOVE_PROMPT < lines {

@@ -63,17 +63,17 @@ impl LineEditor {
         };
         self.completion = None;
     }
-    /// Completes the line. Repeated calls cycle through the completions, which `ways` returns for a given line.
-    pub(crate) fn complete(&mut self, ways: impl Fn(&str) -> Vec<String>) {
+    /// Completes the line. Repeated calls cycle through the completions, which `completions` returns for a given line.
+    pub(crate) fn complete(&mut self, completions: impl Fn(&str) -> Vec<String>) {
         let (stem, nth) = match self.completion.take() {
             Some((stem, nth)) => (stem, nth + 1),
             None => (self.line.clone(), 0),
         };
-        let ways = ways(&stem);
-        if let Some(way) = ways.get(nth % ways.len().max(1)) {
-            self.line = way.clone();
+        let completions = completions(&stem);
+        if let Some(completed) = completions.get(nth % completions.len().max(1)) {
+            self.line = completed.clone();
             // With a single completion there is nothing to cycle through, so the next Tab continues from it.
-            self.completion = (1 < ways.len()).then_some((stem, nth));
+            self.completion = (1 < completions.len()).then_some((stem, nth));
         }
     }
 
@@ -85,9 +85,9 @@ impl LineEditor {
             Some(nth) => nth,
         });
     }
-    /// Ends the search. With `take`, the match becomes the input line.
-    pub(crate) fn end_search(&mut self, take: bool) {
-        let found = self.search_match().filter(|_| take).map(str::to_owned);
+    /// Ends the search. With `accepts_match`, the match becomes the input line.
+    pub(crate) fn end_search(&mut self, accepts_match: bool) {
+        let found = self.search_match().filter(|_| accepts_match).map(str::to_owned);
         self.set(found.unwrap_or_default());
         self.search = None;
     }
@@ -100,8 +100,8 @@ impl LineEditor {
         self.matching_lines().nth(self.search?)
     }
     fn matching_lines(&self) -> impl Iterator<Item = &str> {
-        let fits = |line: &&String| !self.line.is_empty() && line.contains(&self.line);
-        self.history.iter().rev().filter(fits).map(String::as_str)
+        let is_match = |line: &&String| !self.line.is_empty() && line.contains(&self.line);
+        self.history.iter().rev().filter(is_match).map(String::as_str)
     }
 }
 

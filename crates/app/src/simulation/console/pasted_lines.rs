@@ -33,11 +33,11 @@ pub(crate) struct Commands {
     pub(crate) skipped: usize,
 }
 
-/// The prompt that a line begins with, and the rest. `hash`: whether `# ` is one, rather than a comment.
-fn split_prompt(line: &str, hash: bool) -> Option<(Recipient, &str)> {
+/// The prompt that a line begins with, and the rest. Without `hash_is_prompt`, `# ` starts a comment.
+fn split_prompt(line: &str, hash_is_prompt: bool) -> Option<(Recipient, &str)> {
     let (prompt, command) =
-        slotlab_client_tools::shell::prompt::split_prompt(line.trim_start(), hash)?;
-    let reader = match prompt {
+        slotlab_client_tools::shell::prompt::split_prompt(line.trim_start(), hash_is_prompt)?;
+    let recipient = match prompt {
         Prompt::Redis(address) => Recipient::Redis(address.to_owned()),
         // Typed lines come here too: `$cli ping` has a variable, and `ls> file` a redirection.
         Prompt::Unspaced if !is_shell_command(command) => return None,
@@ -45,12 +45,12 @@ fn split_prompt(line: &str, hash: bool) -> Option<(Recipient, &str)> {
         Prompt::Shell | Prompt::Unspaced => Recipient::Shell,
         Prompt::Plain => Recipient::Any,
     };
-    Some((reader, command.trim_start()))
+    Some((recipient, command.trim_start()))
 }
 
-/// Splits `text` into commands. `begun` is an unfinished command before it; `for_shell` is true if a shell is in the
+/// Splits `text` into commands. `pending` is an unfinished command before it; `for_shell` is true if a shell is in the
 /// foreground.
-pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Commands {
+pub(crate) fn split(text: &str, pending: Option<Command>, for_shell: bool) -> Commands {
     let text = text
         .replace(['\u{a0}', '\u{202f}'], " ")
         .replace(['\u{200b}', '\u{feff}'], "")
@@ -63,21 +63,21 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
         split_prompt(line, false).is_none()
             && split_prompt(line, true).is_some_and(|(_, it)| is_tool(it))
     };
-    let hash = lines.iter().any(is_root_line) && !lines.iter().any(|line| is_shell_command(line));
+    let hash_is_prompt = lines.iter().any(is_root_line) && !lines.iter().any(|line| is_shell_command(line));
     let is_comment = |line: &str| {
-        slotlab_client_tools::shell::prompt::is_comment(line) && split_prompt(line, hash).is_none()
+        slotlab_client_tools::shell::prompt::is_comment(line) && split_prompt(line, hash_is_prompt).is_none()
             || line.trim_start().starts_with("```")
-            || !hash && line.trim_start().starts_with('#')
+            || !hash_is_prompt && line.trim_start().starts_with('#')
     };
     let first = lines.iter().find(|line| !is_comment(line));
     let mut is_transcript =
-        begun.is_none() && first.is_some_and(|line| split_prompt(line, hash).is_some());
-    let mut found = Commands { unfinished: begun, ..Commands::default() };
+        pending.is_none() && first.is_some_and(|line| split_prompt(line, hash_is_prompt).is_some());
+    let mut commands = Commands { unfinished: pending, ..Commands::default() };
     for line in lines {
-        let mut command = match (found.unfinished.take(), split_prompt(line, hash)) {
-            (Some(begun), _) => {
+        let mut command = match (commands.unfinished.take(), split_prompt(line, hash_is_prompt)) {
+            (Some(pending), _) => {
                 let line = if is_transcript { without_continuation_prompt(line) } else { line };
-                Command { text: joined(&begun.text, line), ..begun }
+                Command { text: joined(&pending.text, line), ..pending }
             }
             (None, _) if is_comment(line) => continue,
             (None, Some((_, ""))) => continue,
@@ -86,7 +86,7 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
                 Command { text: rest.to_owned(), recipient }
             }
             (None, None) if is_transcript => {
-                found.skipped += 1;
+                commands.skipped += 1;
                 continue;
             }
             (None, None) => Command { text: line.to_owned(), recipient: Recipient::Any },
@@ -105,19 +105,19 @@ pub(crate) fn split(text: &str, begun: Option<Command>, for_shell: bool) -> Comm
             command.text = format!("{start} \\");
         }
         if is_shell && is_incomplete(&command.text) {
-            found.unfinished = Some(command)
+            commands.unfinished = Some(command)
         } else {
-            found.complete.push(command)
+            commands.complete.push(command)
         }
     }
-    found
+    commands
 }
 
 /// A command and its next line. A continued line outside of a here-document becomes one line.
-fn joined(begun: &str, line: &str) -> String {
-    match begun.strip_suffix(" \\") {
-        Some(start) if !begun.contains("<<") => format!("{start} {}", line.trim_start()),
-        _ => format!("{begun}\n{line}"),
+fn joined(command: &str, line: &str) -> String {
+    match command.strip_suffix(" \\") {
+        Some(start) if !command.contains("<<") => format!("{start} {}", line.trim_start()),
+        _ => format!("{command}\n{line}"),
     }
 }
 

@@ -41,21 +41,21 @@ impl Prompt<'_> {
         let run = self.run.as_ref()?;
         if let Some(node) = self.console_node.filter(|ix| run.shown_servers().contains(ix)) {
             // Do not reuse a terminal that was redirected to another node, or that is waiting for a reply.
-            let asks = |&client: &_| {
+            let is_ready = |&client: &_| {
                 connected_server(run, client) == Some(node) && run.is_at_prompt(client)
             };
-            let own = run.terminal(node, self.follows_redirects).filter(asks);
-            return Some(own.map_or(Foreground::NewCli(node), Foreground::Cli));
+            let terminal_client = run.terminal(node, self.follows_redirects).filter(is_ready);
+            return Some(terminal_client.map_or(Foreground::NewCli(node), Foreground::Cli));
         }
         // A lab that began empty is used from the shell.
-        let home =
+        let default_node =
             || suggest::default_server(run).filter(|_| !run.initial_spec().containers.is_empty());
-        let front = run
+        let program = run
             .foreground()
-            .filter(|front| !is_removed(run, *front))
-            .or_else(|| home().map(Foreground::NewCli))
+            .filter(|program| !is_removed(run, *program))
+            .or_else(|| default_node().map(Foreground::NewCli))
             .unwrap_or(Foreground::Shell(Place::Host));
-        Some(self.promoted_successor(run, front).map_or(front, Foreground::NewCli))
+        Some(self.promoted_successor(run, program).map_or(program, Foreground::NewCli))
     }
 
     /// The node that the prompt sends commands to.
@@ -74,9 +74,9 @@ impl Prompt<'_> {
         let run = self.run.as_ref()?;
         match suggest::suggestion(run, self.foreground()?, self.follows_redirects) {
             Some(Suggestion::Fallback { silent, reason, since, to, line }) => {
-                let known = suggest::last_key_owner(run)
+                let preferred = suggest::last_key_owner(run)
                     .or_else(|| self.fallback_node.fallback_for(run, silent));
-                let to = known.unwrap_or(to);
+                let to = preferred.unwrap_or(to);
                 Some(Suggestion::Fallback { silent, reason, since, to, line })
             }
             // In a lesson, a suggested command would be unrelated to the task, or give away its answer.
@@ -84,8 +84,8 @@ impl Prompt<'_> {
                 None
             }
             line => {
-                let may = !self.in_lesson && self.is_at_command();
-                let fix = if may { suggest::fix(run) } else { None };
+                let may_suggest_fix = !self.in_lesson && self.is_at_command();
+                let fix = if may_suggest_fix { suggest::fix(run) } else { None };
                 match fix.map(Suggestion::Line).or(line)? {
                     Suggestion::Line(line)
                         if starts_redis_cli(&line) && self.started_cli().is_some() =>
@@ -112,15 +112,15 @@ impl Prompt<'_> {
 
     /// Whether typed input goes to a Redis node rather than a shell.
     pub(crate) fn types_to_redis(self) -> bool {
-        let shell = matches!(self.foreground(), Some(Foreground::Shell(_)));
-        !shell && !is_shell_command(&self.line_editor.line)
+        let is_shell = matches!(self.foreground(), Some(Foreground::Shell(_)));
+        !is_shell && !is_shell_command(&self.line_editor.line)
     }
 
     /// Whether a new line would be a command, not an answer to a program's question.
     pub(super) fn is_at_command(self) -> bool {
         match (&self.run, self.foreground()) {
             (Some(run), Some(Foreground::Cli(client))) => run.is_at_command(client),
-            (_, front) => front.is_some(),
+            (_, program) => program.is_some(),
         }
     }
 
@@ -132,23 +132,23 @@ impl Prompt<'_> {
             Foreground::NewCli(node) => node,
             Foreground::Shell(_) => return None,
         };
-        let is_sound = |ix: &ContainerIx| {
+        let is_healthy = |ix: &ContainerIx| {
             let node = run.world().node(*ix);
             node.is_some_and(|node| node.cluster().state_ok())
         };
-        let answers = |ix: &&ContainerIx| {
-            is_sound(ix) && availability::silence_reason_for_new_cli(run, **ix).is_none()
+        let is_usable = |ix: &&ContainerIx| {
+            is_healthy(ix) && availability::silence_reason_for_new_cli(run, **ix).is_none()
         };
-        if is_sound(&target) {
+        if is_healthy(&target) {
             return None;
         }
-        run.shown_servers().iter().find(answers).copied()
+        run.shown_servers().iter().find(is_usable).copied()
     }
 
     /// The node that has taken over from the prompt's node since the last line was typed. `None` if the open panel
     /// shows the dead connection, and in a lesson, whose questions are about a specific node.
-    fn promoted_successor(self, run: &Run, front: Foreground) -> Option<ContainerIx> {
-        let silent = match front {
+    fn promoted_successor(self, run: &Run, program: Foreground) -> Option<ContainerIx> {
+        let silent = match program {
             // The user deliberately put this terminal behind a partition.
             Foreground::Cli(client) if is_cut_off(run, client) => return None,
             Foreground::Cli(client) if run.is_at_prompt(client) => connected_server(run, client)?,
@@ -161,15 +161,15 @@ impl Prompt<'_> {
         let story = run.stories().all().rev().find(|story| story.node == silent)?;
         let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
         let log = run.log();
-        let typed = until(run.index().typed(), log.len()).last().map(|&place| log[place].at);
+        let typed = until(run.index().typed(), log.len()).last().map(|&log_index| log[log_index].at);
         let is_new = at <= run.world().now() && typed.is_none_or(|typed| typed < at);
         (is_new && availability::silence_reason_for_new_cli(run, by).is_none()).then_some(by)
     }
 }
 
 /// Whether an idle prompt talks to a removed server, or is a shell in its container.
-fn is_removed(run: &Run, front: Foreground) -> bool {
-    match front {
+fn is_removed(run: &Run, program: Foreground) -> bool {
+    match program {
         Foreground::Cli(client) => {
             run.is_at_prompt(client)
                 && connected_server(run, client).is_some_and(|ix| run.is_removed(ix))

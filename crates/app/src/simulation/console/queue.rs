@@ -53,18 +53,18 @@ impl CommandQueue {
     }
 
     /// Adds the commands of a text. A single line answers an open question first.
-    pub(crate) fn add(&mut self, text: &str, for_shell: bool, is_asked: bool) {
+    pub(crate) fn add(&mut self, text: &str, for_shell: bool, awaits_answer: bool) {
         self.is_refused =
             MAX_BYTES < text.len() || MAX_COMMANDS < self.len() + text.lines().count();
         if self.is_refused {
             return;
         }
-        let found = pasted_lines::split(text, self.unfinished.take(), for_shell && !is_asked);
-        self.is_batch = 1 < found.complete.len() || self.is_batch && !self.commands.is_empty();
-        (self.unfinished, self.skipped) = (found.unfinished, found.skipped);
-        match &found.complete[..] {
-            [answer] if is_asked && is_answer(answer) => self.commands.push_front(answer.clone()),
-            _ => self.commands.extend(found.complete),
+        let parsed = pasted_lines::split(text, self.unfinished.take(), for_shell && !awaits_answer);
+        self.is_batch = 1 < parsed.complete.len() || self.is_batch && !self.commands.is_empty();
+        (self.unfinished, self.skipped) = (parsed.unfinished, parsed.skipped);
+        match &parsed.complete[..] {
+            [answer] if awaits_answer && is_answer(answer) => self.commands.push_front(answer.clone()),
+            _ => self.commands.extend(parsed.complete),
         }
     }
 
@@ -104,12 +104,12 @@ pub(crate) fn unfinished_work(run: &Run, is_batch: bool) -> Option<Blocker> {
     }
     // Do not wait for a program that never ends by itself; treat it as running in another terminal.
     let repeats = last_line(run).is_some_and(|line| line.contains(" -r -1"));
-    let reads =
+    let reads_commands =
         run.branch_data().terminals.get(client).is_some_and(|terminal| terminal.is_interactive);
     let is_endless = view.is_listening
         || repeats
         || availability::awaited_server(run, client).is_some()
-        || reads && !is_batch;
+        || reads_commands && !is_batch;
     (!is_endless).then_some(Blocker::Program)
 }
 
@@ -137,25 +137,25 @@ pub(crate) fn last_line(run: &Run) -> Option<&str> {
 /// Whether the last line was a Docker command that is not done yet.
 fn docker_is_busy(run: &Run) -> bool {
     let log = run.log();
-    let Some(&place) = until(run.index().typed(), log.len()).last() else { return false };
-    let Some(ShellReply::Plan(plan)) = run.reply(&log[place]) else { return false };
-    let is_open = |step: &LifecycleStep| {
-        done_at(run, place, step).is_none()
+    let Some(&log_index) = until(run.index().typed(), log.len()).last() else { return false };
+    let Some(ShellReply::Plan(plan)) = run.reply(&log[log_index]) else { return false };
+    let is_pending = |step: &LifecycleStep| {
+        done_at(run, log_index, step).is_none()
             || run.world().state(step.ix) == slotlab_engine::sim::ContainerState::Loading
     };
-    run.world().now() < log[place].at + DOCKER_TIMEOUT && plan.steps.iter().any(is_open)
+    run.world().now() < log[log_index].at + DOCKER_TIMEOUT && plan.steps.iter().any(is_pending)
 }
 
-/// The time at which a step of the Docker command at log index `place` completed, if it has.
-pub(crate) fn done_at(run: &Run, place: usize, step: &LifecycleStep) -> Option<Time> {
+/// The time at which a step of the Docker command at `log_index` completed, if it has.
+pub(crate) fn done_at(run: &Run, log_index: usize, step: &LifecycleStep) -> Option<Time> {
     let log = run.log();
     if step.completion == StepCompletion::Now {
-        return Some(log[place].at);
+        return Some(log[log_index].at);
     }
-    let places = run.index().of(step.ix);
-    let after = &places[places.partition_point(|&at| at <= place)..];
+    let indexes = run.index().of(step.ix);
+    let after = &indexes[indexes.partition_point(|&at| at <= log_index)..];
     let mut after = after.iter().take_while(|&&at| at < log.len()).map(|&at| &log[at]);
-    let ends = |kind: &EntryKind| {
+    let completes_step = |kind: &EntryKind| {
         matches!(
             (step.completion, kind),
             (
@@ -165,5 +165,5 @@ pub(crate) fn done_at(run: &Run, place: usize, step: &LifecycleStep) -> Option<T
                 | (StepCompletion::Removed, EntryKind::Container(ContainerEvent::Removed))
         )
     };
-    after.find(|entry| ends(&entry.kind)).map(|entry| entry.at)
+    after.find(|entry| completes_step(&entry.kind)).map(|entry| entry.at)
 }

@@ -73,8 +73,8 @@ impl ConsoleHandler<'_> {
 
     /// Gives the host the project's files, if `line` lists containers and their tags are not known without them.
     pub(super) fn copy_image_tags(&mut self, line: &str) {
-        let lists = docker_call(line).is_some_and(|call| call.verb == "ps");
-        let Some(world) = self.cx.run.as_ref().map(Run::world).filter(|_| lists) else { return };
+        let is_ps = docker_call(line).is_some_and(|call| call.verb == "ps");
+        let Some(world) = self.cx.run.as_ref().map(Run::world).filter(|_| is_ps) else { return };
         for action in world.file_updates(self.files, "ps", Place::Host) {
             self.cx.act(action);
         }
@@ -82,11 +82,11 @@ impl ConsoleHandler<'_> {
 
     /// Gives the host the edited files, if `line` starts a server whose configuration is among them.
     pub(super) fn copy_changed_configs(&mut self, line: &str) {
-        let starts =
+        let is_start =
             docker_call(line).is_some_and(|call| ["start", "restart"].contains(&call.verb));
-        let Some(world) = self.cx.run.as_ref().map(Run::world).filter(|_| starts) else { return };
-        let reading = compose::read(self.files);
-        if world.spec().servers().any(|(ix, _)| world.reloaded_server(ix, &reading).is_some()) {
+        let Some(world) = self.cx.run.as_ref().map(Run::world).filter(|_| is_start) else { return };
+        let parsed = compose::read(self.files);
+        if world.spec().servers().any(|(ix, _)| world.reloaded_server(ix, &parsed).is_some()) {
             for action in world.file_updates(self.files, line, Place::Host) {
                 self.cx.act(action);
             }

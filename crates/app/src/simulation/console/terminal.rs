@@ -57,63 +57,63 @@ impl Terminals {
     /// The latest interactive terminal for `node` that exists at the cursor. One whose connection was lost is skipped,
     /// because it would answer the next line with a connection error.
     pub(crate) fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
-        let is_sound =
+        let is_connected =
             |client| world.clients().any(|view| view.id == client && !view.is_disconnected);
-        self.opened().rev().find(|own| {
-            own.node == node
-                && own.follows_redirects == follow
-                && own.is_interactive
-                && is_sound(own.client)
-                && !is_stale(world, own)
+        self.opened().rev().find(|terminal| {
+            terminal.node == node
+                && terminal.follows_redirects == follow
+                && terminal.is_interactive
+                && is_connected(terminal.client)
+                && !is_stale(world, terminal)
         })
     }
     /// The terminal with this client.
     pub(crate) fn get(&self, client: ClientId) -> Option<&Terminal> {
         self.opened().rev().find(|terminal| terminal.client == client)
     }
-    /// The foreground program after the entry `last`; `None` if none has been started yet. `left` returns whether the
+    /// The foreground program after the entry `last`; `None` if none has been started yet. `has_exited` tells if the
     /// user exited a program deliberately.
     pub(crate) fn foreground(
         &self,
         world: &World,
         last: EntryId,
-        left: impl Fn(ClientId) -> bool,
+        has_exited: impl Fn(ClientId) -> bool,
     ) -> Option<Foreground> {
         let mut stack: Vec<Foreground> = Vec::new();
-        let mut reader = None;
+        let mut last_interactive = None;
         for event in self.0.range(..=last).map(|(_, event)| event) {
             match *event {
                 TerminalEvent::Opened(terminal) => {
-                    reader = Some(terminal).filter(|own| own.is_interactive).or(reader);
+                    last_interactive = Some(terminal).filter(|it| it.is_interactive).or(last_interactive);
                     stack.push(Foreground::Cli(terminal.client));
                 }
                 TerminalEvent::Typed(client) => {
-                    stack.retain(|who| *who != Foreground::Cli(client));
+                    stack.retain(|program| *program != Foreground::Cli(client));
                     stack.push(Foreground::Cli(client));
                 }
                 TerminalEvent::Background(_) => {}
                 TerminalEvent::Entered(ix) => stack.push(Foreground::Shell(Place::Container(ix))),
                 TerminalEvent::Left => {
-                    let shell = |who: &Foreground| matches!(who, Foreground::Shell(_));
-                    if let Some(at) = stack.iter().rposition(shell) {
+                    let is_shell = |program: &Foreground| matches!(program, Foreground::Shell(_));
+                    if let Some(at) = stack.iter().rposition(is_shell) {
                         stack.remove(at);
                     }
                 }
             }
         }
-        stack.retain(|who| match who {
+        stack.retain(|program| match program {
             Foreground::Cli(client) => {
                 is_open(world, *client)
-                    && !self.get(*client).is_some_and(|own| is_stale(world, own))
+                    && !self.get(*client).is_some_and(|it| is_stale(world, it))
             }
             Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
             Foreground::Shell(Place::Host) | Foreground::NewCli(_) => true,
         });
-        let below = reader.map(|own| {
-            if left(own.client) {
+        let below = last_interactive.map(|it| {
+            if has_exited(it.client) {
                 Foreground::Shell(Place::Host)
             } else {
-                Foreground::NewCli(own.node)
+                Foreground::NewCli(it.node)
             }
         });
         stack.pop().or(below)
@@ -205,7 +205,7 @@ fn is_up(world: &World, ix: ContainerIx) -> bool {
 /// The place and the arguments for starting `redis-cli` for a node: on the host through a published port if there is
 /// one, otherwise in the node's container.
 pub(crate) fn command(spec: &Spec, node: ContainerIx, follow: bool) -> (Place, Vec<String>) {
-    let port = match spec.container(node).map(|own| &own.program) {
+    let port = match spec.container(node).map(|it| &it.program) {
         Some(Program::Server(server)) => server.config.port,
         Some(Program::Cli { .. } | Program::Shell(_) | Program::Other { .. }) | None => 6379,
     };
@@ -229,7 +229,7 @@ pub(crate) fn announces_container_name(spec: &Spec, node: ContainerIx) -> bool {
     };
     let name = server.config.endpoint_name();
     name.zip(spec.namespaces.get(usize::from(namespace.0)))
-        .is_some_and(|(name, own)| own.names.contains(name))
+        .is_some_and(|(name, it)| it.names.contains(name))
 }
 
 /// Whether these arguments run a command of `--cluster`.

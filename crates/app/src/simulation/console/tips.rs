@@ -1,6 +1,6 @@
-//! Finds the remark below a surprising reply, and keeps it.
+//! Finds the tip below a surprising reply, and keeps it.
 //!
-//! A remark depends on the cluster at the time of its reply, so it cannot be found again from a later moment.
+//! A tip depends on the cluster at the time of its reply, so it cannot be found again from a later moment.
 
 use super::shell::ShellReply;
 use crate::simulation::explanation::surprise::Surprise;
@@ -11,7 +11,7 @@ use slotlab_client_tools::cli::KnownError;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::{Entry, EntryId, EntryKind};
 
-/// The number of typed lines whose remarks are kept.
+/// The number of typed lines whose tips are kept.
 const MAX_TIPS: usize = 500;
 /// How many of a line's last pieces of output are asked for their error.
 const MAX_SEARCHED: usize = 40;
@@ -63,7 +63,7 @@ struct CheckedLine {
 pub(crate) struct Tips(Vec<CheckedLine>);
 
 impl Tips {
-    /// Judges the last typed line, unless that is done. One without a remark is judged again until `has_ended`.
+    /// Judges the last typed line, unless that is done. One without a tip is judged again until `has_ended`.
     pub(super) fn sync(&mut self, run: &Run, has_ended: bool) {
         let last = command_before(run, run.world().now());
         let Some((entry, line)) = last.filter(|it| self.find(it.0).is_none()) else { return };
@@ -81,7 +81,7 @@ impl Tips {
             .rfind(|CheckedLine { typed: (id, at, line), .. }| (*id, *at, &line[..]) == wanted)
     }
 
-    /// The remark on the line that was typed in this entry.
+    /// The tip for the line that was typed in this entry.
     pub(crate) fn for_entry(&self, entry: &Entry) -> Option<&Tip> {
         self.find(entry)?.tip.as_ref()
     }

@@ -23,14 +23,14 @@ impl ComparedRange<'_> {
 /// All slots, in ascending order.
 pub(crate) fn compare<'a>(
     map: &'a [CachedRange],
-    service: &SlotAvailability,
+    availability: &SlotAvailability,
 ) -> Vec<ComparedRange<'a>> {
     let (mut ranges, mut next) = (Vec::new(), Slot::new(0));
     while let Some(first) = next {
-        let span = service.of(first);
-        let ahead = map.get(map.partition_point(|it| it.last < first));
-        let cached = ahead.filter(|it| it.first <= first);
-        let end = cached.map(|it| it.last).or_else(|| Slot::new(ahead?.first.number() - 1));
+        let span = availability.of(first);
+        let next_cached = map.get(map.partition_point(|it| it.last < first));
+        let cached = next_cached.filter(|it| it.first <= first);
+        let end = cached.map(|it| it.last).or_else(|| Slot::new(next_cached?.first.number() - 1));
         let last = end.map_or(span.last, |end| end.min(span.last));
         ranges.push(ComparedRange { first, last, cached, owner: span.owner });
         next = Slot::new(last.number() + 1);

@@ -49,10 +49,10 @@ pub(crate) struct CurrentClient {
 
 impl CurrentClient {
     /// The client of the drawn request. Without one, it is an application, the traffic or the prompt, in this order.
-    pub(crate) fn of(run: &Run, requests: &Requests, front: Option<Foreground>) -> CurrentClient {
+    pub(crate) fn of(run: &Run, requests: &Requests, foreground: Option<Foreground>) -> CurrentClient {
         let (world, request) = (run.world(), requests.drawn(run));
-        let prompt = || client_side::node_beside(run, front).map_or(Place::Host, Place::Container);
-        let plain = |program, place, map| CurrentClient {
+        let prompt_place = || client_side::node_beside(run, foreground).map_or(Place::Host, Place::Container);
+        let without_streams = |program, place, map| CurrentClient {
             program,
             place,
             map,
@@ -60,18 +60,18 @@ impl CurrentClient {
             own_view: None,
         };
         let application = |it: ClientState| {
-            plain(Program::Application(it.config.preset().library), it.place, it.map)
+            without_streams(Program::Application(it.config.preset().library), it.place, it.map)
         };
         let client = if let Some(request) = request {
-            let then = requests
+            let state_then = requests
                 .arrived_world(run)
                 .application(request.client)
                 .filter(|_| !is_typed(request));
-            then.map_or_else(
+            state_then.map_or_else(
                 || {
-                    plain(
+                    without_streams(
                         Program::RedisCli,
-                        run.places.get(&request.client).copied().unwrap_or_else(prompt),
+                        run.places.get(&request.client).copied().unwrap_or_else(prompt_place),
                         Vec::new(),
                     )
                 },
@@ -82,10 +82,10 @@ impl CurrentClient {
         } else if let Some((place, map)) = traffic_client(world) {
             CurrentClient {
                 streams: streams::of_traffic(world),
-                ..plain(Program::Traffic, place, map)
+                ..without_streams(Program::Traffic, place, map)
             }
         } else {
-            plain(Program::RedisCli, prompt(), Vec::new())
+            without_streams(Program::RedisCli, prompt_place(), Vec::new())
         };
         CurrentClient { own_view: client.find_own_view(run), ..client }
     }
@@ -98,6 +98,7 @@ impl CurrentClient {
         matches!(self.own_view, Some((Obstacle::Partition, _)))
     }
 
+    /// What this client gets for each slot, and why. `None` unless a partition or a stale map is in its way.
     fn find_own_view(&self, run: &Run) -> Option<(Obstacle, Viewpoint)> {
         let world = run.world();
         let is_cut = |place, node| {
@@ -113,14 +114,14 @@ impl CurrentClient {
         let (service, mut is_stale) = (world.availability(), false);
         let span = |range: ComparedRange<'_>| {
             let cached = range.cached.and_then(|it| it.node).filter(|_| range.is_stale());
-            let dead_end = cached
+            let silent_owner = cached
                 .filter(|it| is_failing(*it) && !replies(world.slot_status_from(self.place, *it)));
-            is_stale |= dead_end.is_some();
-            let known = *service.of(range.first);
-            let owner = dead_end.or_else(|| {
-                reached_owner(world, self.place, SlotSpan { first: range.first, ..known })
+            is_stale |= silent_owner.is_some();
+            let host_span = *service.of(range.first);
+            let owner = silent_owner.or_else(|| {
+                reached_owner(world, self.place, SlotSpan { first: range.first, ..host_span })
             });
-            let status = owner.map_or(known.status, |it| world.slot_status_from(self.place, it));
+            let status = owner.map_or(host_span.status, |it| world.slot_status_from(self.place, it));
             SlotSpan { first: range.first, last: range.last, owner, status }
         };
         let spans = cached_map::compare(&self.map, &service).into_iter().map(span).collect();
@@ -134,8 +135,8 @@ impl CurrentClient {
 }
 
 /// Whether the node sends any reply, now or after a pause of its writes.
-pub(crate) fn replies(answer: SlotStatus) -> bool {
-    !matches!(answer, SlotStatus::Silent(_)) || answer == SlotStatus::HELD
+pub(crate) fn replies(status: SlotStatus) -> bool {
+    !matches!(status, SlotStatus::Silent(_)) || status == SlotStatus::HELD
 }
 
 /// The owner of these slots for a client at `place`. On its side of a partition, a replaced master may still claim them.
@@ -143,6 +144,6 @@ fn reached_owner(world: &World, place: Place, span: SlotSpan) -> Option<Containe
     let is_reached = |ix: &ContainerIx| replies(world.slot_status_from(place, *ix));
     let claims =
         |(_, node): &(ContainerIx, &Node)| node.cluster().me().slots().contains(span.first);
-    let former = || world.nodes().filter(claims).map(|(ix, _)| ix).find(is_reached);
-    span.owner.filter(is_reached).or_else(former).or(span.owner)
+    let former_owner = || world.nodes().filter(claims).map(|(ix, _)| ix).find(is_reached);
+    span.owner.filter(is_reached).or_else(former_owner).or(span.owner)
 }

@@ -71,12 +71,12 @@ pub(super) fn of_application(world: &World, client: &ClientState) -> Vec<Stream>
     });
     let mut streams = count(now, &samples);
     for stream in &mut streams {
-        let mut own = samples.iter().filter(|it| it.0 == stream.node);
-        let is_served = own.find_map(|(_, at, end)| {
+        let mut node_samples = samples.iter().filter(|it| it.0 == stream.node);
+        let is_served = node_samples.find_map(|(_, at, end)| {
             end.map(|it| it.1).or((*at + SILENCE <= now).then_some(false))
         });
-        let all = stream.attempts();
-        (stream.served, stream.failed) = if is_served == Some(false) { (0, all) } else { (all, 0) };
+        let attempt_count = stream.attempts();
+        (stream.served, stream.failed) = if is_served == Some(false) { (0, attempt_count) } else { (attempt_count, 0) };
     }
     streams
 }
@@ -92,20 +92,21 @@ fn sample(attempt: &Attempt, has_call_failed: bool) -> Option<Sample> {
     Some((attempt.node?, attempt.started_at, Some((*at, is_served))))
 }
 
+/// One stream per node. A pending attempt counts as failed if its node is silent, or failed the last one.
 fn count(now: Time, samples: &[Sample]) -> Vec<Stream> {
     let mut nodes: Vec<ContainerIx> = samples.iter().map(|it| it.0).collect();
     nodes.arrange(Ord::cmp);
     nodes.dedup();
     let stream = |node| {
-        let own = || samples.iter().filter(move |it| it.0 == node);
-        let replied = own().filter_map(|it| it.2).filter(|it| it.1).map(|it| it.0).max();
-        let waiting_since = own().filter(|it| it.2.is_none()).map(|it| it.1).min();
+        let node_samples = || samples.iter().filter(move |it| it.0 == node);
+        let last_served_at = node_samples().filter_map(|it| it.2).filter(|it| it.1).map(|it| it.0).max();
+        let waiting_since = node_samples().filter(|it| it.2.is_none()).map(|it| it.1).min();
         let is_silent =
-            waiting_since.is_some_and(|since| replied.unwrap_or(since).max(since) + SILENCE <= now);
-        let last = own().filter_map(|it| it.2).max_by_key(|it| it.0);
-        let is_expected = !is_silent && last.is_none_or(|it| it.1);
-        let served = own().filter(|it| it.2.map_or(is_expected, |end| end.1)).count() as u32;
-        Stream { node, served, failed: own().count() as u32 - served }
+            waiting_since.is_some_and(|since| last_served_at.unwrap_or(since).max(since) + SILENCE <= now);
+        let last = node_samples().filter_map(|it| it.2).max_by_key(|it| it.0);
+        let expects_success = !is_silent && last.is_none_or(|it| it.1);
+        let served = node_samples().filter(|it| it.2.map_or(expects_success, |end| end.1)).count() as u32;
+        Stream { node, served, failed: node_samples().count() as u32 - served }
     };
     nodes.into_iter().map(stream).collect()
 }

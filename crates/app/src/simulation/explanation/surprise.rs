@@ -17,7 +17,7 @@ use std::net::{IpAddr, SocketAddr};
 
 /// How many operations before an `EXEC` are searched.
 const MAX_OPERATIONS_BEFORE: u64 = 64;
-/// How many operations after a line are searched. A longer line gets no remark on its commands.
+/// How many operations after a line are searched. A longer line gets no tip about its commands.
 const MAX_OPERATIONS_AFTER: u64 = 4096;
 /// The beginnings of the settings whose values must differ between nodes.
 const PER_NODE_SETTINGS: [&str; 8] = [
@@ -133,8 +133,8 @@ fn punctuation(line: &str) -> Option<Surprise> {
             '–' | '—' | '−' => starts_word && next != ' ',
             _ => true,
         };
-        let meant = LOOKALIKES.iter().find(|it| it.0 == letter && is_syntax && quote.is_none());
-        match meant {
+        let lookalike = LOOKALIKES.iter().find(|it| it.0 == letter && is_syntax && quote.is_none());
+        match lookalike {
             // An option of one letter, or a negative number, has one hyphen.
             Some((_, "--")) if letters.clone().nth(1).is_none_or(|it| !it.is_alphabetic()) => {
                 corrected.push('-')
@@ -142,7 +142,7 @@ fn punctuation(line: &str) -> Option<Surprise> {
             Some((_, text)) => corrected.push_str(text),
             None => corrected.push(letter),
         }
-        found = found.or(meant.map(|it| it.0));
+        found = found.or(lookalike.map(|it| it.0));
         if matches!(letter, '"' | '\'') && quote.is_none_or(|it| it == letter) {
             quote = quote.xor(Some(letter));
         }
@@ -174,10 +174,10 @@ fn unused_port(run: &Run, port: u16) -> Option<Surprise> {
 
 /// Whether a background job was running at this line or began with it. The history does not tell their commands apart.
 fn overlaps_job(run: &Run, typed: &Entry) -> bool {
-    let place = run.log().partition_point(|it| it.id < typed.id);
+    let log_index = run.log().partition_point(|it| it.id < typed.id);
     // A program starts in the entry after its line.
     let mut jobs = run.branch_data().terminals.background_jobs(EntryId(typed.id.0 + 1));
-    jobs.any(|it| run.index().exit_code(it, place).is_none())
+    jobs.any(|it| run.index().exit_code(it, log_index).is_none())
 }
 
 /// The commands that a line has sent, including each `SCAN` of `--scan`. `None` if they are not all known, as those of
@@ -234,9 +234,9 @@ fn one_node(run: &Run, sent: &[&Operation], has_ended: bool) -> Option<Surprise>
     let counts_keys = matches!(scope, Scope::Keys | Scope::Flush);
     let keys = if counts_keys { keys_after(run, sent.last()?, node)? } else { [0, 0] };
     // A node that has all keys replies as a single server does.
-    let is_whole = counts_keys && keys[0] == keys[1];
+    let has_all_keys = counts_keys && keys[0] == keys[1];
     let call = call_arguments(run, operation, node);
-    (!is_whole).then_some(Surprise::OneNode { node, scope, call, keys })
+    (!has_all_keys).then_some(Surprise::OneNode { node, scope, call, keys })
 }
 
 fn is_queued(operation: &Operation) -> bool {
@@ -270,19 +270,20 @@ fn missing_password(operation: &Operation) -> Option<Surprise> {
     operation.node().filter(|_| is_refused).map(Surprise::Password)
 }
 
+/// Finds a rejected `EXEC` after a command since `MULTI` was redirected away from the transaction's node.
 fn transaction(history: &History, exec: &Operation) -> Option<Surprise> {
     if word(exec, 0) != "exec" || exec.outcome != Outcome::Rejected {
         return None;
     }
     let earlier = (exec.id.number().saturating_sub(MAX_OPERATIONS_BEFORE)..exec.id.number()).rev();
-    let own = earlier.filter_map(|it| history.numbered(it)).filter(|it| it.client == exec.client);
+    let client_operations = earlier.filter_map(|it| history.numbered(it)).filter(|it| it.client == exec.client);
     let is_end = |it: &Operation| ["exec", "discard", "reset"].contains(&word(it, 0).as_str());
-    let own: Vec<&Operation> = own.take_while(|it| !is_end(it)).collect();
-    let multi = own.iter().position(|it| word(it, 0) == "multi")?;
+    let client_operations: Vec<&Operation> = client_operations.take_while(|it| !is_end(it)).collect();
+    let multi = client_operations.iter().position(|it| word(it, 0) == "multi")?;
     let left_its_node = |it: &&Operation| {
-        it.was_redirected() && it.attempts.first().and_then(|it| it.node) == own[multi].node()
+        it.was_redirected() && it.attempts.first().and_then(|it| it.node) == client_operations[multi].node()
     };
-    own[..multi].iter().any(left_its_node).then_some(Surprise::Transaction)
+    client_operations[..multi].iter().any(left_its_node).then_some(Surprise::Transaction)
 }
 
 fn bound_to_loopback(run: &Run, operation: &Operation) -> Option<Surprise> {

@@ -97,27 +97,27 @@ impl NarrationState {
         let stories = run.stories();
         let now = run.world().now();
         // If the cursor is before the story was known, the earlier narration is shown instead.
-        let is_told =
+        let is_last_story =
             |story: &Story| Some(name(story)) == self.last_story && story.until(now).is_some();
-        let told = stories.all().position(is_told).or_else(|| {
+        let card_story = stories.all().position(is_last_story).or_else(|| {
             let mut all = run.operations().all().map(|(story, _)| story);
             all.find(|story| {
                 self.last_story.is_some() && ended_operation(run, *story) == self.last_story
             })
         });
-        let card = told.filter(|_| self.is_card_open).map(NarrationItem::Card);
+        let card = card_story.filter(|_| self.is_card_open).map(NarrationItem::Card);
         let step = playback.auto_speed.step().filter(|step| step.at <= now);
         let chapter =
             step.map(|step| NarrationItem::Chapter(step.chapter_index.0, step.chapter_index.1));
         if self.is_reading_chapter {
             return chapter.or(card);
         }
-        let is_news = |place: usize, nth| {
-            let is_new = Some(place) != told && !yields_to_card(run, playback, place, nth, told);
-            let is_new = is_new || is_return(run, playback, place, nth);
-            is_new && self.suppressed_chapter != Some((place, nth))
+        let replaces_card = |story_index: usize, chapter_nth| {
+            let is_new = Some(story_index) != card_story && !yields_to_card(run, playback, story_index, chapter_nth, card_story);
+            let is_new = is_new || is_return(run, playback, story_index, chapter_nth);
+            is_new && self.suppressed_chapter != Some((story_index, chapter_nth))
         };
-        match step.is_some_and(|step| is_news(step.chapter_index.0, step.chapter_index.1)) {
+        match step.is_some_and(|step| replaces_card(step.chapter_index.0, step.chapter_index.1)) {
             true if playback.playing || !self.was_seek || card.is_none() => chapter,
             // Seeking back into a story whose card was closed shows its chapters again.
             _ if card.is_none() && self.has_moved_cursor => {
@@ -133,11 +133,11 @@ impl NarrationState {
     pub(crate) fn suppress_return_chapter(&mut self, run: &Run, playback: &Playback) {
         let Some(step) = playback.auto_speed.step() else { return };
         let story = run.stories().all().nth(step.chapter_index.0);
-        let returned = story.is_some_and(|story| {
+        let is_return_chapter = story.is_some_and(|story| {
             let chapter = story.chapters.get(step.chapter_index.1);
             story.is_resolved() && chapter.is_some_and(|chapter| chapter.kind.is_after_recovery())
         });
-        if returned {
+        if is_return_chapter {
             self.suppressed_chapter = Some(step.chapter_index);
         }
     }
@@ -180,50 +180,50 @@ impl NarrationState {
             return;
         }
         let Some(story) = run.stories().all().nth(step.chapter_index.0) else { return };
-        let Some(last) = story.chapters.get(step.chapter_index.1) else { return };
+        let Some(chapter) = story.chapters.get(step.chapter_index.1) else { return };
         let auto_speed = &playback.auto_speed;
-        let ends = match playback.speed {
-            _ if last.kind == ChapterKind::ServedAgain => true,
+        let is_at_end = match playback.speed {
+            _ if chapter.kind == ChapterKind::ServedAgain => true,
             PlaybackSpeed::Auto => auto_speed.is_done(),
             PlaybackSpeed::Fixed(_) => story.chapters.len() == step.chapter_index.1 + 1,
         };
-        let known = self.last_story == Some(name(story)) && !self.is_reading_chapter
+        let is_already_finished = self.last_story == Some(name(story)) && !self.is_reading_chapter
             || self.suppressed_chapter == Some(step.chapter_index);
         // The old master's return opens no card while a later failure is being narrated.
         let now = run.world().now();
         let mut later = run.stories().all().skip(step.chapter_index.0 + 1);
-        if last.kind.is_after_recovery() && later.any(|other| other.began <= now) {
+        if chapter.kind.is_after_recovery() && later.any(|other| other.began <= now) {
             return;
         }
-        if ends && auto_speed.has_min_time_passed() && story.is_resolved() && !known {
+        if is_at_end && auto_speed.has_min_time_passed() && story.is_resolved() && !is_already_finished {
             self.finish_story(name(story));
         }
     }
 }
 
-/// Whether this chapter should yield to the card of the story `told`. It does if it only reports an old master's return
-/// and has been shown long enough, while the failover in `told` is stuck, which matters more.
+/// Whether this chapter should yield to the card of `card_story`. It does if it only reports an old master's return
+/// and has been shown long enough, while the failover in `card_story` is stuck, which matters more.
 fn yields_to_card(
     run: &Run,
     playback: &Playback,
-    place: usize,
-    nth: usize,
-    told: Option<usize>,
+    story_index: usize,
+    chapter_nth: usize,
+    card_story: Option<usize>,
 ) -> bool {
-    let Some(told) = told else { return false };
-    let (story, told) = (run.stories().all().nth(place), run.stories().all().nth(told));
-    let returned = story.and_then(|story| story.chapters.get(nth));
-    let is_stuck = told.and_then(|told| told.until(run.world().now()));
-    returned.is_some_and(|chapter| chapter.kind.is_after_recovery())
-        && is_stuck.is_some_and(|told| matches!(told.outcome, StoryOutcome::Stuck { .. }))
+    let Some(card_story) = card_story else { return false };
+    let (story, card_story) = (run.stories().all().nth(story_index), run.stories().all().nth(card_story));
+    let return_chapter = story.and_then(|story| story.chapters.get(chapter_nth));
+    let known_story = card_story.and_then(|card_story| card_story.until(run.world().now()));
+    return_chapter.is_some_and(|chapter| chapter.kind.is_after_recovery())
+        && known_story.is_some_and(|card_story| matches!(card_story.outcome, StoryOutcome::Stuck { .. }))
         && playback.auto_speed.has_min_time_passed()
 }
 
 /// Whether this chapter reports the old master's return and has not been shown long enough. It is shown even though its
 /// story has already finished.
-fn is_return(run: &Run, playback: &Playback, place: usize, nth: usize) -> bool {
-    let story = run.stories().all().nth(place);
-    let chapter = story.and_then(|story| story.chapters.get(nth));
+fn is_return(run: &Run, playback: &Playback, story_index: usize, chapter_nth: usize) -> bool {
+    let story = run.stories().all().nth(story_index);
+    let chapter = story.and_then(|story| story.chapters.get(chapter_nth));
     chapter.is_some_and(|chapter| chapter.kind.is_after_recovery())
         && !playback.auto_speed.has_min_time_passed()
 }

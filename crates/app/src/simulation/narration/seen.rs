@@ -20,13 +20,13 @@ pub(crate) struct SeenChapters {
 }
 
 impl SeenChapters {
-    pub(crate) fn restore(kept: &BrowserState) -> SeenChapters {
-        let stored = kept.local_storage.get(STORAGE_KEY).map_or("", String::as_str);
+    pub(crate) fn restore(browser: &BrowserState) -> SeenChapters {
+        let stored = browser.local_storage.get(STORAGE_KEY).map_or("", String::as_str);
         let names = stored.split_whitespace().map(str::to_owned).collect();
         SeenChapters { names, ..SeenChapters::default() }
     }
 
-    /// Notes that a beat is on the screen. True if a chapter of its kind was narrated before.
+    /// Notes that a narration step is on the screen. True if a chapter of its kind was narrated before.
     pub(crate) fn note_repeat(&mut self, run: &Run, step: NarrationStep) -> bool {
         let Some(name) = name(run, step).filter(|_| self.is_enabled) else { return false };
         let is_new = self.names.insert(name.to_owned());
@@ -41,7 +41,7 @@ impl SeenChapters {
     }
 }
 
-/// The stored name of a beat's kind of chapter. None for the end of an operation, which its summary replaces at once.
+/// The stored name of a step's kind of chapter. None for the end of an operation, which its summary replaces at once.
 fn name(
     run: &Run,
     NarrationStep { chapter_index: (story, nth), .. }: NarrationStep,

@@ -51,7 +51,7 @@ impl PlaybackHandler<'_> {
     /// responsive. With `can_wait`, a chapter may wait for the Next button.
     pub(crate) fn frame(&mut self, wall_us: u64, can_wait: bool) {
         let playback = &mut *self.cx.playback;
-        let (elapsed, behind) =
+        let (elapsed, lag) =
             (playback.record_frame(wall_us), std::mem::take(&mut playback.lag_us));
         playback.seen_chapters.is_enabled = can_wait;
         let Some(run) = &mut self.cx.run else { return };
@@ -74,11 +74,11 @@ impl PlaybackHandler<'_> {
                 playback.carry = carry;
                 let from = run.world().now();
                 // Catch up at no more than twice the normal speed.
-                let target = from.plus_micros(step + behind.min(step));
+                let target = from.plus_micros(step + lag.min(step));
                 advance_within(run, target, playback.wall_us, playback.event_budget);
                 if step == elapsed && wall_us < MAX_BEHIND_US {
                     let done = run.world().now().micros_since(from);
-                    playback.lag_us = (behind + wall_us).saturating_sub(done).min(MAX_BEHIND_US);
+                    playback.lag_us = (lag + wall_us).saturating_sub(done).min(MAX_BEHIND_US);
                 }
                 playback.auto_speed.mark_all_shown(elapsed, run.narration_steps());
             }
@@ -143,20 +143,20 @@ impl PlaybackHandler<'_> {
     /// Pauses at the next chapter. Returns false, and leaves time where it is, if none is in sight.
     fn next_chapter(&mut self) -> bool {
         self.cx.playback.pause();
-        let wall = self.cx.playback.wall_us;
+        let wall_time = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return false };
-        let place = self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
-        if run.all_narration_steps().len() <= place {
-            // No beat remains in the simulated time. Go to its end first, and only from there simulate further.
+        let step_index = self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
+        if run.all_narration_steps().len() <= step_index {
+            // No narration step remains in the simulated time. Go to its end first, and only from there simulate further.
             let horizon = run.timeline().horizon();
             if run.world().now() < horizon {
                 self.seek(horizon);
                 return true;
             }
             let Some(at) = Lookahead::search(run) else { return false };
-            run.advance(at, wall);
+            run.advance(at, wall_time);
         }
-        self.go_to_step(place);
+        self.go_to_step(step_index);
         true
     }
 
@@ -175,14 +175,14 @@ impl PlaybackHandler<'_> {
         self.cx.playback.pause();
         let Some(run) = &mut self.cx.run else { return };
         let (steps, now) = (run.all_narration_steps(), run.world().now());
-        let told = self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
-        let place = match told.checked_sub(1) {
+        let shown_count = self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
+        let step_index = match shown_count.checked_sub(1) {
             Some(current) if cursor_for_step(steps, current) < now => Some(current),
             Some(current) => current.checked_sub(1),
             None => None,
         };
-        match place {
-            Some(place) => self.go_to_step(place),
+        match step_index {
+            Some(step_index) => self.go_to_step(step_index),
             None => self.seek(self.cx.run.as_ref().map(Run::zero).unwrap_or_default()),
         }
     }
@@ -190,29 +190,29 @@ impl PlaybackHandler<'_> {
     /// Goes to a chapter of a story, if it has been simulated.
     pub(crate) fn go_to_chapter(&mut self, story: usize, chapter: usize) {
         let Some(run) = &self.cx.run else { return };
-        let place = run
+        let step_index = run
             .all_narration_steps()
             .iter()
             .rposition(|b| b.chapter_index.0 == story && b.chapter_index.1 <= chapter);
-        if let Some(place) = place {
-            self.go_to_step(place);
+        if let Some(step_index) = step_index {
+            self.go_to_step(step_index);
         }
     }
 
-    fn go_to_step(&mut self, place: usize) {
-        let wall = self.cx.playback.wall_us;
+    fn go_to_step(&mut self, step_index: usize) {
+        let wall_time = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return };
-        if run.all_narration_steps().len() <= place {
+        if run.all_narration_steps().len() <= step_index {
             return;
         }
         self.cx.playback.pause();
-        let to = cursor_for_step(run.all_narration_steps(), place);
+        let to = cursor_for_step(run.all_narration_steps(), step_index);
         if run.world().now() <= to {
-            run.advance(to, wall)
+            run.advance(to, wall_time)
         } else {
             run.seek(to)
         }
-        self.cx.playback.auto_speed.jump_to_step(run.all_narration_steps(), place + 1);
+        self.cx.playback.auto_speed.jump_to_step(run.all_narration_steps(), step_index + 1);
         self.zoom.follow(run.world().now());
         self.narration.on_chapter_opened();
     }
@@ -231,9 +231,9 @@ impl PlaybackHandler<'_> {
     /// Goes to the next log entry.
     pub(crate) fn next_event(&mut self) {
         self.cx.playback.pause();
-        let wall = self.cx.playback.wall_us;
+        let wall_time = self.cx.playback.wall_us;
         if let Some(run) = &mut self.cx.run {
-            run.next_event(wall, Importance::Minor);
+            run.next_event(wall_time, Importance::Minor);
             self.cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
         }
     }
@@ -260,11 +260,11 @@ impl PlaybackHandler<'_> {
 
     pub(crate) fn seek_by(&mut self, micros: i64) {
         self.cx.playback.pause();
-        let wall = self.cx.playback.wall_us;
+        let wall_time = self.cx.playback.wall_us;
         let Some(run) = &mut self.cx.run else { return };
         let now = run.world().now();
         match u64::try_from(micros) {
-            Ok(forward) => run.advance(now.plus_micros(forward), wall),
+            Ok(forward) => run.advance(now.plus_micros(forward), wall_time),
             Err(_) => run.seek(Time(now.0.saturating_sub(micros.unsigned_abs()))),
         }
         self.cx.playback.auto_speed.mark_all_shown(0, run.narration_steps());
@@ -284,8 +284,8 @@ impl PlaybackHandler<'_> {
     }
 }
 
-/// Advances the run for one frame at the Auto speed, stopping exactly at the next beat if it is reached.
-fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, still: bool) {
+/// Advances the run for one frame at the Auto speed, stopping exactly at the next step if it is reached.
+fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, reduces_motion: bool) {
     // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
     let is_adding = is_adding_keys(run.world());
     let next = if is_adding {
@@ -293,27 +293,27 @@ fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, s
     } else {
         Lookahead::next_step(&mut playback.lookahead, run)
     };
-    // The idle time before the limit passes as quickly as that before a beat.
+    // The idle time before the limit passes as quickly as that before a narration step.
     let next = match (next, playback.limit.filter(|it| run.world().now() < *it)) {
         (NextStep::At(at), Some(limit)) => NextStep::At(at.min(limit)),
         (_, Some(limit)) => NextStep::At(limit),
         (next, None) => next,
     };
     let auto_speed = &mut playback.auto_speed;
-    let done = run.timeline().applied_actions();
-    match done.last().filter(|_| playback.action_count < done.len()) {
+    let applied = run.timeline().applied_actions();
+    match applied.last().filter(|_| playback.action_count < applied.len()) {
         Some((_, action)) if awaits_reply(action) => auto_speed.prioritize_reply(),
         Some(_) => auto_speed.on_user_action(),
         None => {}
     }
-    playback.action_count = done.len();
+    playback.action_count = applied.len();
     // `CLUSTER FAILOVER` finishes within the time given to a reply, so the stage would run ahead of the narration.
-    let since = |step: &&NarrationStep| done.last().is_some_and(|(at, _)| *at < step.at);
-    if run.narration_steps().iter().rev().take_while(since).any(|step| step.is_first) {
+    let is_after_action = |step: &&NarrationStep| applied.last().is_some_and(|(at, _)| *at < step.at);
+    if run.narration_steps().iter().rev().take_while(is_after_action).any(|step| step.is_first) {
         auto_speed.clear_reply_priority();
     }
     let now = run.world().now();
-    let mut target = auto_speed.frame(elapsed, now, run.narration_steps(), next, still);
+    let mut target = auto_speed.frame(elapsed, now, run.narration_steps(), next, reduces_motion);
     if next == NextStep::BeyondLookahead
         && now < target
         && auto_speed.is_done()
@@ -344,11 +344,11 @@ fn awaits_reply(action: &Action) -> bool {
 }
 
 /// Runs towards `target` in slices until it is reached or `budget` events have been handled.
-fn advance_within(run: &mut Run, target: Time, wall: u64, budget: u64) {
+fn advance_within(run: &mut Run, target: Time, wall_time: u64, budget: u64) {
     const SLICE_US: u64 = 20_000;
     let handled = run.world().events_handled();
     while run.world().now() < target && run.world().events_handled() < handled + budget {
         let stop = run.world().now().plus_micros(SLICE_US).min(target);
-        run.advance(stop, wall);
+        run.advance(stop, wall_time);
     }
 }

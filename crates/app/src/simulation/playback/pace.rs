@@ -37,13 +37,13 @@ impl Playback {
     /// Updates the narration after time was advanced for a reply. An operation that began meanwhile is narrated from
     /// its first chapter.
     pub(crate) fn sync_after_reply(&mut self, run: &Run, lang: Lang) {
-        let begins = |step: &NarrationStep| {
+        let begins_operation = |step: &NarrationStep| {
             step.is_first && run.operations().get(step.chapter_index.0).is_some()
         };
         match run
             .narration_steps()
             .iter()
-            .rposition(begins)
+            .rposition(begins_operation)
             .filter(|it| self.auto_speed.steps_shown() <= *it)
         {
             Some(first) => {
@@ -54,7 +54,7 @@ impl Playback {
         }
     }
 
-    /// Sets how long the beat that has just appeared stays on the screen. `can_wait` is whether there is a Next button.
+    /// Sets how long the step that has just appeared stays on the screen. `can_wait` is whether there is a Next button.
     pub(super) fn pace_step(
         &mut self,
         run: &Run,
@@ -79,21 +79,21 @@ impl Playback {
             .and_then(|it| it.chapters.get(step.chapter_index.1));
         let ends_operation = chapter.is_some_and(|(_, phase)| phase.is_last());
         // All votes of an election play at one speed.
-        let continues = kind(step).is_some()
+        let is_same_kind = kind(step).is_some()
             && before.filter(|it| it.chapter_index.0 == step.chapter_index.0).and_then(kind)
                 == kind(step);
-        if !continues {
+        if !is_same_kind {
             self.is_repeat = self.seen_chapters.note_repeat(run, step);
         }
         let is_live = run.timeline().horizon() <= run.world().now();
-        let brisk = if step.is_first { REPEAT_FIRST_US } else { REPEAT_US };
+        let repeat_us = if step.is_first { REPEAT_FIRST_US } else { REPEAT_US };
         match self.pace {
             _ if self.lesson_pace.is_some_and(|it| !it.is_narrated()) => {
-                self.auto_speed.play_fast(brisk)
+                self.auto_speed.play_fast(repeat_us)
             }
             _ if self.lesson_pace == Some(Pace::Step) => self.pause(),
             NarrationPace::Read | NarrationPace::Quick if self.is_repeat && is_live => {
-                self.auto_speed.play_fast(brisk);
+                self.auto_speed.play_fast(repeat_us);
             }
             NarrationPace::Quick => {}
             _ if self.hides_chapters => {}
@@ -124,6 +124,6 @@ fn chapter_text(run: &Run, lang: Lang, step: NarrationStep) -> Option<String> {
     let (now, name) = (run.world().now(), |ix| run.name_of(ix));
     let story = run.stories().all().nth(step.chapter_index.0)?.until(now)?;
     let narrator = Narrator { lang, zero: run.zero(), now, name: &name };
-    let told = narrator.chapter(&story, story.chapters.get(step.chapter_index.1)?);
-    Some(told.title + &told.description)
+    let worded = narrator.chapter(&story, story.chapters.get(step.chapter_index.1)?);
+    Some(worded.title + &worded.description)
 }

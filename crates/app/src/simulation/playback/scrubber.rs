@@ -21,24 +21,24 @@ pub(crate) struct Scrubber {
 
 impl Scrubber {
     pub(crate) fn new(run: &Run, span: Range<Time>) -> Scrubber {
-        let mut all: Vec<(Time, StoryPhase)> = Vec::new();
+        let mut phase_starts: Vec<(Time, StoryPhase)> = Vec::new();
         // A master that others cannot reach repeats the phases of the failure that cut them off.
         for story in run.stories().all().filter(|it| it.fault != Fault::Unreachable) {
-            let first = all.len();
+            let first = phase_starts.len();
             for chapter in &story.chapters {
-                let part = chapter_symbols::of(chapter.kind, story.fault);
+                let phase = chapter_symbols::of(chapter.kind, story.fault);
                 // The end of the scrubber stands for service that is restored.
                 let is_new =
-                    part != StoryPhase::Served && all[first..].iter().all(|it| it.1 != part);
+                    phase != StoryPhase::Served && phase_starts[first..].iter().all(|it| it.1 != phase);
                 if is_new && span.start < chapter.at && chapter.at <= span.end {
-                    all.push((chapter.at, part));
+                    phase_starts.push((chapter.at, phase));
                 }
             }
         }
-        all.arrange_by(|(at, part)| (part.rank(), *at));
-        all.truncate(MAX_PHASES);
-        all.arrange_by(|it| *it);
-        let (moments, phases): (Vec<_>, _) = all.into_iter().unzip();
+        phase_starts.arrange_by(|(at, phase)| (phase.rank(), *at));
+        phase_starts.truncate(MAX_PHASES);
+        phase_starts.arrange_by(|it| *it);
+        let (moments, phases): (Vec<_>, _) = phase_starts.into_iter().unzip();
         Scrubber { stops: [&[span.start], &moments[..], &[span.end]].concat(), phases }
     }
 

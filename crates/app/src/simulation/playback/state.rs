@@ -32,7 +32,7 @@ pub struct Playback {
     /// The pace of the open lesson's part, which comes before the user's.
     pub(crate) lesson_pace: Option<Pace>,
     pub(crate) seen_chapters: SeenChapters,
-    /// Whether the last beat that was paced repeated a chapter that was seen before.
+    /// Whether the last narration step that was paced repeated a chapter that was seen before.
     pub(super) is_repeat: bool,
     /// Whether something that is being read holds time, such as a glossary card or the speed menu.
     pub(crate) is_suspended: bool,

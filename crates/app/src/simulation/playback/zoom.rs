@@ -50,20 +50,20 @@ fn full_window(run: &Run) -> (Time, u64) {
 
 impl TimelineZoom {
     pub(super) fn zoom(&mut self, run: &Run, zoom: Zoom) {
-        let (first, all) = full_window(run);
+        let (run_start, run_span) = full_window(run);
         let (from, span) = self.window(run);
         let (from, span) = match zoom {
             Zoom::By(factor, around) => {
-                let near = (span as f64 * factor).clamp(MIN_WINDOW_US as f64, all as f64) as u64;
-                let before = around.micros_since(from) as f64 / span as f64 * near as f64;
-                (Time(around.0.saturating_sub(before as u64)), near)
+                let new_span = (span as f64 * factor).clamp(MIN_WINDOW_US as f64, run_span as f64) as u64;
+                let before = around.micros_since(from) as f64 / span as f64 * new_span as f64;
+                (Time(around.0.saturating_sub(before as u64)), new_span)
             }
             Zoom::Pan(micros) => (Time(from.0.saturating_add_signed(micros)), span),
-            Zoom::Toggle if self.is_zoomed_in() => (first, all),
+            Zoom::Toggle if self.is_zoomed_in() => (run_start, run_span),
             Zoom::Toggle => failure_window(run),
         };
-        let from = from.clamp(first, first.plus_micros(all - span.min(all)));
-        *self = TimelineZoom((span < all).then_some((from, span)));
+        let from = from.clamp(run_start, run_start.plus_micros(run_span - span.min(run_span)));
+        *self = TimelineZoom((span < run_span).then_some((from, span)));
     }
 }
 

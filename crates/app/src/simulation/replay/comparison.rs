@@ -79,6 +79,7 @@ pub(crate) struct Comparison {
     revision: (u64, BranchId, usize),
 }
 
+/// The run's instance, its branch and its number of user actions, which change when the user acts.
 fn revision(run: &Run) -> (u64, BranchId, usize) {
     (run.instance_id(), run.timeline().current_branch(), run.user_actions())
 }

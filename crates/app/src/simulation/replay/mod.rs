@@ -72,18 +72,18 @@ pub(crate) fn compare_options(
         Fault::Unreachable | Fault::Unresponsive | Fault::ManualFailover => return None,
     };
     let server = server_config(original)?;
-    let own = incident.application(original).map(|start| start.config);
-    let (setting, values, client) = match (change, own.clone().unwrap_or_default()) {
+    let original_client = incident.application(original).map(|start| start.config);
+    let (setting, values, client) = match (change, original_client.clone().unwrap_or_default()) {
         (Change::NodeTimeout(new), _) => {
-            (NODE_TIMEOUT, format!("{},{}", server.cluster_node_timeout.0, new.0), own)
+            (NODE_TIMEOUT, format!("{},{}", server.cluster_node_timeout.0, new.0), original_client)
         }
         (Change::Server(new), _) => {
-            (SERVER, format!("{},{}", server.profile().name(), new.name()), own)
+            (SERVER, format!("{},{}", server.profile().name(), new.name()), original_client)
         }
         (Change::Client(new), old) => ("client", format!("{old},{new}"), None),
         (Change::FullCoverage(new), _) => {
             let values = [server.require_full_coverage, *new].map(change::yes_or_no);
-            (change::FULL_COVERAGE, values.join(","), own)
+            (change::FULL_COVERAGE, values.join(","), original_client)
         }
         (Change::OtherSide, _) => return None,
     };

@@ -81,8 +81,8 @@ impl Script {
         let action = &mut self.steps[index].action;
         let Action::StartApplication { spec, .. } = action else { return };
         let spec = (**spec).clone();
-        let behind = cut_off(run, incident);
-        let outside = run.shown_servers().iter().find(|ix| !behind.contains(ix));
+        let cut_off_nodes = cut_off(run, incident);
+        let outside = run.shown_servers().iter().find(|ix| !cut_off_nodes.contains(ix));
         *action = match outside.filter(|_| is_behind_partition(run, incident)) {
             Some(node) => with_first_seed(spec, *node).start(Place::Host),
             None => with_first_seed(spec, incident.node).start(Place::Container(incident.node)),
@@ -157,12 +157,13 @@ pub(super) fn piece_end(run: &Run) -> Time {
 /// The start time for an added application: shortly before the fault, but not before the cluster first served all
 /// slots.
 fn warm_up_start(run: &Run, incident: Incident) -> Time {
-    let mut services = run.timeline().availability_of(run.timeline().current_branch()).iter();
-    let served = services.find(|(_, service)| service.served() == u32::from(Slot::COUNT));
-    let earliest = served.map(|(at, _)| *at).filter(|at| *at <= incident.at);
+    let mut samples = run.timeline().availability_of(run.timeline().current_branch()).iter();
+    let first_served = samples.find(|(_, sample)| sample.served() == u32::from(Slot::COUNT));
+    let earliest = first_served.map(|(at, _)| *at).filter(|at| *at <= incident.at);
     Time(incident.at.0.saturating_sub(WARM_UP.micros())).max(earliest.unwrap_or(run.start()))
 }
 
+/// The nodes that failed at the moment of the incident: for a partition, those that it cut off.
 fn cut_off(run: &Run, incident: Incident) -> Vec<ContainerIx> {
     let stories = run.stories().all().filter(|story| story.began == incident.at);
     stories.flat_map(|story| story.also_failed.iter().copied().chain([story.node])).collect()

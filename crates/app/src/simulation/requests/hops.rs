@@ -123,8 +123,8 @@ impl Hop {
             (HopKind::Replicate, _) => {
                 self.replicas.iter().all(|it| world.node_has_write(*it, &write))
             }
-            (HopKind::Lost, Some(then)) => then.loss().is_some(),
-            (_, then) => then.is_some(),
+            (HopKind::Lost, Some(recorded)) => recorded.loss().is_some(),
+            (_, recorded) => recorded.is_some(),
         };
         let now = run.world().now();
         let from = if self.kind == HopKind::NotReplicated {
@@ -244,7 +244,7 @@ fn of_attempt(operation: &Operation, index: usize, count: usize) -> Vec<Hop> {
 /// The hops within the client, between and after its attempts.
 fn in_client(world: &World, operation: &Operation) -> Vec<Hop> {
     let (last, next) = (operation.attempts.last(), operation.attempts.len());
-    let responded = last.and_then(|it| it.response.as_ref()).map(|(at, _)| *at);
+    let responded_at = last.and_then(|it| it.response.as_ref()).map(|(at, _)| *at);
     let pending = world.application(operation.client).and_then(|client| client.waiting);
     let pending = pending.filter(|it| {
         operation.outcome == Outcome::Waiting
@@ -252,14 +252,14 @@ fn in_client(world: &World, operation: &Operation) -> Vec<Hop> {
     });
     let is_reconnecting = last.and_then(response_kind) == Some(HopKind::ConnectionFailed);
     let mut hops = Vec::new();
-    if last.is_none() || pending.is_some() && responded.is_some() && !is_reconnecting {
+    if last.is_none() || pending.is_some() && responded_at.is_some() && !is_reconnecting {
         let node = pending.and_then(|it| it.node).or(operation.mapped_node());
-        hops.push(Hop::new(HopKind::Unsent, responded.unwrap_or(operation.started_at), node, next));
+        hops.push(Hop::new(HopKind::Unsent, responded_at.unwrap_or(operation.started_at), node, next));
     }
-    let failed = operation
+    let failed_at = operation
         .ended_at
-        .filter(|at| operation.caller_error().is_some() && responded != Some(*at));
-    hops.extend(failed.map(|at| Hop::new(HopKind::GiveUp, at, None, next)));
+        .filter(|at| operation.caller_error().is_some() && responded_at != Some(*at));
+    hops.extend(failed_at.map(|at| Hop::new(HopKind::GiveUp, at, None, next)));
     hops
 }
 
@@ -347,14 +347,14 @@ pub(crate) fn role_of(world: &World, node: ContainerIx) -> (Option<ContainerIx>,
 /// The master of a node's shard. A replaced master belongs to the shard of its successor.
 pub(crate) fn shard_of(
     world: &World,
-    service: &SlotAvailability,
+    availability: &SlotAvailability,
     node: ContainerIx,
 ) -> ContainerIx {
     // A replica may still follow a replaced master, which may itself be a replica by now.
     let parent = |node: &ContainerIx| {
-        let owns_slots = service.spans.iter().any(|span| span.owner == Some(*node));
+        let owns_slots = availability.spans.iter().any(|span| span.owner == Some(*node));
         let (master, claim) = (!owns_slots).then(|| role_of(world, *node))?;
-        master.or_else(|| service.of(claim?).owner)
+        master.or_else(|| availability.of(claim?).owner)
     };
     std::iter::successors(Some(node), parent).take(4).last().unwrap_or(node)
 }

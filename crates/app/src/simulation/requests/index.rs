@@ -151,14 +151,14 @@ impl RequestIndex {
             return typed.or_else(|| last_write().filter(is_lost));
         };
         let is_current = |typed: &&Operation| {
-            let acted = run.timeline().applied_actions().last().map(|(at, _)| *at);
+            let last_action_at = run.timeline().applied_actions().last().map(|(at, _)| *at);
             let is_active = typed.id < latest.id || latest.outcome == Outcome::Waiting;
             // A lesson with an application is about its slot map, not about the tool that moves its key.
             let is_migration = self.since.is_some()
                 && typed.command.first().is_some_and(|it| it.eq_ignore_ascii_case(b"migrate"));
             self.dismissed != Some(typed.id.number())
                 && !is_migration
-                && !(is_active && Some(typed.started_at) < acted)
+                && !(is_active && Some(typed.started_at) < last_action_at)
         };
         let is_visible = |it: &&Operation| {
             steady.is_none() || it.ended_at.is_some() || it.started_at + MIN_NOTICEABLE_WAIT <= now

@@ -33,18 +33,19 @@ pub(super) fn find(run: &Run, since: Time) -> Option<&Operation> {
     typed(run, since).or_else(|| single_call(run.world()))
 }
 
+/// The last command on a key that redis-cli has sent, unless a later action or event has outdated it.
 fn typed(run: &Run, since: Time) -> Option<&Operation> {
     let world = run.world();
     let last = recent(world).find(|it| is_typed(it))?;
-    let &(acted, ref action) = run.timeline().applied_actions().last()?;
-    let has_left = matches!(action, Action::OpenClient { argv, .. } if reads_commands(argv));
+    let &(last_action_at, ref action) = run.timeline().applied_actions().last()?;
+    let has_opened_prompt = matches!(action, Action::OpenClient { argv, .. } if reads_commands(argv));
     let has_streams = traffic(world).is_some() || world.clients().any(|it| it.is_writing);
     let is_over = |ended: Time| {
-        last.started_at < acted && ended <= acted
+        last.started_at < last_action_at && ended <= last_action_at
             || has_streams && ended + SHOWN_OVER_STREAMS <= world.now()
             || last.outcome != Outcome::Acknowledged && has_promotion_since(run, ended)
     };
-    if last.kind != ClientKind::RedisCli || has_left || last.ended_at.is_some_and(is_over) {
+    if last.kind != ClientKind::RedisCli || has_opened_prompt || last.ended_at.is_some_and(is_over) {
         return None;
     }
     let previous = || recent(world).find(|it| it.client == last.client && !is_command(it, "wait"));

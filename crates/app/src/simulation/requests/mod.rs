@@ -148,17 +148,17 @@ impl Requests {
         if clock.ring_needs_world.is_some() != self.is_on_ring() {
             self.close();
         }
-        let (mark, earlier) = (run.timeline().mark(), std::mem::replace(&mut self.clock, clock));
-        let before = self.synced_at.replace(mark);
+        let (mark, previous_clock) = (run.timeline().mark(), std::mem::replace(&mut self.clock, clock));
+        let previous_mark = self.synced_at.replace(mark);
         // After an action or a seek, drop the selection so that the user sees the result.
-        let has_moved = before.is_some_and(|before| {
-            let has_sought = before.at < mark.at && !clock.is_running && !earlier.is_running;
-            before.applied != mark.applied || mark.at < before.at || has_sought
+        let has_moved = previous_mark.is_some_and(|previous_mark| {
+            let has_sought = previous_mark.at < mark.at && !clock.is_running && !previous_clock.is_running;
+            previous_mark.applied != mark.applied || mark.at < previous_mark.at || has_sought
         });
         if self.is_on_ring() {
-            self.sync_ring(run, before.is_none(), has_moved);
+            self.sync_ring(run, previous_mark.is_none(), has_moved);
         } else {
-            self.sync_view(run, before.is_none(), has_moved);
+            self.sync_view(run, previous_mark.is_none(), has_moved);
         }
         if self.selection.is_some() {
             self.advance(run);
@@ -171,18 +171,18 @@ impl Requests {
         if self.index.rewind(run) {
             (self.followed, self.list) = (None, None);
         }
-        let typed = self.index.read(run);
-        if has_moved || self.operation(run).is_none() || 0 < typed && !self.is_pinned {
+        let typed_count = self.index.read(run);
+        if has_moved || self.operation(run).is_none() || 0 < typed_count && !self.is_pinned {
             (self.selection, self.is_pinned) = (None, false);
         }
         if self.selection.is_none() {
             let steady = self.operation(run).filter(|_| clock.is_running);
             self.follow(self.index.choose(run, steady).map(|it| it.id.number()));
         }
-        if 0 < typed {
+        if 0 < typed_count {
             let previous = self.typed_at.replace(clock.wall);
             let is_single =
-                typed == 1 && previous.is_none_or(|at| at + TYPING_GAP_US <= clock.wall);
+                typed_count == 1 && previous.is_none_or(|at| at + TYPING_GAP_US <= clock.wall);
             let is_new = !is_first && self.operation(run).is_some_and(is_typed);
             if is_single && is_new && clock.may_animate && !self.is_pinned {
                 self.select(run, 0, true);

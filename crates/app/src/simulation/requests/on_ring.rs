@@ -27,8 +27,8 @@ pub(super) struct Pace {
 
 impl Pace {
     pub(super) fn duration_us(&self, hop: &Hop) -> u64 {
-        let plain = if hop.replicas.is_empty() { HOP_US } else { 2 * HOP_US };
-        if self.is_fast { plain / FAST_FACTOR } else { plain }
+        let normal_us = if hop.replicas.is_empty() { HOP_US } else { 2 * HOP_US };
+        if self.is_fast { normal_us / FAST_FACTOR } else { normal_us }
     }
 }
 

@@ -53,25 +53,25 @@ pub(crate) fn command_name(argv: &Argv) -> String {
 /// Formats a command. Arguments that can carry a password are left out, because users share pictures of the page.
 pub(crate) fn command(argv: &Argv) -> String {
     let name = command_name(argv);
-    let shown = match name.as_str() {
+    let max_words = match name.as_str() {
         "AUTH" => 1,
         "HELLO" => 2,
         "ACL" | "CONFIG" => 3,
         "MIGRATE" => 6,
         _ => MAX_WORDS,
     };
-    let words = argv.iter().take(shown).skip(1).map(|word| argument(word));
-    let rest = (shown < argv.len()).then(|| "…".to_owned());
+    let words = argv.iter().take(max_words).skip(1).map(|word| argument(word));
+    let rest = (max_words < argv.len()).then(|| "…".to_owned());
     std::iter::once(name).chain(words).chain(rest).collect::<Vec<_>>().join(" ")
 }
 
-pub(crate) fn reply(of: &Reply) -> String {
+pub(crate) fn reply(server_reply: &Reply) -> String {
     let list = |items: &mut dyn Iterator<Item = &Reply>| {
         let mut shown: Vec<String> = items.take(MAX_WORDS).map(reply).collect();
         shown.extend(items.next().map(|_| "…".to_owned()));
         if shown.is_empty() { "(empty array)".into() } else { format!("[{}]", shown.join(", ")) }
     };
-    match of {
+    match server_reply {
         Reply::Simple(text) | Reply::Error(text) | Reply::Verbatim(text) => short(text),
         Reply::Bulk(text) | Reply::Double(text) => quoted(text),
         Reply::Int(number) => format!("(integer) {number}"),

@@ -106,8 +106,8 @@ impl<'a> RequestText<'a> {
     /// A long and a short label for the ring.
     pub(crate) fn labels(&self, index: usize) -> [String; 2] {
         let (hop, lang) = (&self.hops[index], self.lang);
-        let both = |it: String| [it.clone(), it];
-        let worded = |id| {
+        let same_twice = |it: String| [it.clone(), it];
+        let translated = |id| {
             [text(lang, id, &self.args(hop)), text(lang, &format!("{id}.short"), &self.args(hop))]
         };
         let (command, code) = (
@@ -115,14 +115,14 @@ impl<'a> RequestText<'a> {
             self.attempt(hop).and_then(Attempt::error_code),
         );
         let [long, short] = match hop.kind {
-            HopKind::Wait if self.is_awaited(hop) => worded("hop-label-wait"),
-            HopKind::Send if self.is_awaited(hop) => worded("hop-label-waiting"),
+            HopKind::Wait if self.is_awaited(hop) => translated("hop-label-wait"),
+            HopKind::Send if self.is_awaited(hop) => translated("hop-label-waiting"),
             HopKind::Send if hop.previous_error(self.operation) == Some("ASK") => {
                 [format!("ASKING + {command}"), "ASKING".into()]
             }
             HopKind::Send if index == 0 => [format!("{command} {}", self.key()), command],
-            HopKind::Send => both(command),
-            HopKind::Wait => both("WAIT".into()),
+            HopKind::Send => same_twice(command),
+            HopKind::Wait => same_twice("WAIT".into()),
             HopKind::Moved | HopKind::Ask | HopKind::Error => {
                 let next = self.operation.attempts.get(hop.attempt + 1).and_then(|it| it.node);
                 let (code, target) =
@@ -135,20 +135,20 @@ impl<'a> RequestText<'a> {
                     code.into(),
                 ]
             }
-            HopKind::Reply if self.is_stale_read => worded("hop-label-stale"),
-            HopKind::WaitReply if self.confirmations().is_some() => worded("hop-label-confirmed"),
+            HopKind::Reply if self.is_stale_read => translated("hop-label-stale"),
+            HopKind::WaitReply if self.confirmations().is_some() => translated("hop-label-confirmed"),
             HopKind::Reply | HopKind::WaitReply => {
-                both(code.map_or_else(|| self.response(hop), str::to_owned))
+                same_twice(code.map_or_else(|| self.response(hop), str::to_owned))
             }
-            HopKind::Connect => both(word(lang, "hop-label-connect")),
-            HopKind::Unsent => both(word(lang, "hop-label-unsent")),
-            HopKind::ConnectionFailed => both(word(lang, "hop-label-not-connected")),
-            HopKind::NoReply => both(word(lang, "hop-label-no-reply")),
-            HopKind::GiveUp => both(word(lang, "hop-label-give-up")),
-            HopKind::LateWrite => both(word(lang, "hop-label-late-write")),
-            HopKind::Replicate => both(word(lang, "hop-label-copy")),
-            HopKind::NotReplicated => both(word(lang, "hop-label-no-copy")),
-            HopKind::Lost => both(word(lang, "hop-label-lost")),
+            HopKind::Connect => same_twice(word(lang, "hop-label-connect")),
+            HopKind::Unsent => same_twice(word(lang, "hop-label-unsent")),
+            HopKind::ConnectionFailed => same_twice(word(lang, "hop-label-not-connected")),
+            HopKind::NoReply => same_twice(word(lang, "hop-label-no-reply")),
+            HopKind::GiveUp => same_twice(word(lang, "hop-label-give-up")),
+            HopKind::LateWrite => same_twice(word(lang, "hop-label-late-write")),
+            HopKind::Replicate => same_twice(word(lang, "hop-label-copy")),
+            HopKind::NotReplicated => same_twice(word(lang, "hop-label-no-copy")),
+            HopKind::Lost => same_twice(word(lang, "hop-label-lost")),
         };
         [long, short].map(|it| if 1 < hop.count { format!("{it} ×{}", hop.count) } else { it })
     }
@@ -226,12 +226,12 @@ impl<'a> RequestText<'a> {
 
     /// The title and the text after the last hop.
     pub(crate) fn result(&self) -> [String; 2] {
-        let last = |kinds: &[HopKind]| self.hops.iter().rfind(|it| kinds.contains(&it.kind));
-        let told = |hop: &Hop| [self.phrase(hop, ""), self.phrase(hop, ".says")];
-        if let Some(hop) = last(&[HopKind::Lost, HopKind::WaitReply])
-            .map(|it| last(&[HopKind::Lost]).unwrap_or(it))
+        let last_of = |kinds: &[HopKind]| self.hops.iter().rfind(|it| kinds.contains(&it.kind));
+        let title_and_text = |hop: &Hop| [self.phrase(hop, ""), self.phrase(hop, ".says")];
+        if let Some(hop) = last_of(&[HopKind::Lost, HopKind::WaitReply])
+            .map(|it| last_of(&[HopKind::Lost]).unwrap_or(it))
         {
-            return told(hop);
+            return title_and_text(hop);
         }
         if let Some(hop) = self.hops.iter().rfind(|it| self.is_awaited(it)) {
             return self.message(
@@ -240,29 +240,29 @@ impl<'a> RequestText<'a> {
             );
         }
         let reply =
-            last(&[HopKind::Reply]).filter(|_| self.operation.outcome == Outcome::Acknowledged);
+            last_of(&[HopKind::Reply]).filter(|_| self.operation.outcome == Outcome::Acknowledged);
         let Some(reply) = reply else {
             let failure = self.hops.iter().rfind(|it| it.replicas.is_empty());
-            return failure.map(told).unwrap_or_default();
+            return failure.map(title_and_text).unwrap_or_default();
         };
-        let copy = last(&[HopKind::Replicate]);
-        if let Some(missing) = last(&[HopKind::NotReplicated]).filter(|_| copy.is_none()) {
+        let copy = last_of(&[HopKind::Replicate]);
+        if let Some(missing) = last_of(&[HopKind::NotReplicated]).filter(|_| copy.is_none()) {
             return self.only_on_master(missing);
         }
-        let [title, plain] = self
+        let [title, reply_text] = self
             .message(if self.is_stale_read { "request-stale" } else { "request-replied" }, reply);
         if let Some(write) = self.lost_write {
             let args = [("write", cli::command(&write.command).into())];
             return [title, text(self.lang, "request-after-loss", &args)];
         }
-        let redirect = last(&[HopKind::Moved, HopKind::Ask]).map(|it| {
+        let redirect = last_of(&[HopKind::Moved, HopKind::Ask]).map(|it| {
             text(
                 self.lang,
                 if it.kind == HopKind::Moved { "request-moved" } else { "request-asked" },
                 &self.args(it),
             )
         });
-        let route = redirect.filter(|_| !self.is_stale_read).unwrap_or(plain);
+        let route = redirect.filter(|_| !self.is_stale_read).unwrap_or(reply_text);
         [
             title,
             copy.map_or(route.clone(), |it| {

@@ -51,7 +51,7 @@ const HARMLESS_COMMANDS: [&str; 38] = [
     "unwatch",
     "watch",
 ];
-/// The subcommands of `HARMLESS` commands that do change something.
+/// The subcommands of `HARMLESS_COMMANDS` that do change something.
 const MUTATING_SUBCOMMANDS: [&str; 22] = [
     "acl deluser",
     "acl setuser",
@@ -96,21 +96,21 @@ pub(crate) fn changes_cluster(action: &Action) -> bool {
 /// Decides whether a Redis command counts as a change.
 type CommandFilter = fn(&[String]) -> bool;
 
-fn has_effect(action: &Action, counts: CommandFilter) -> bool {
+fn has_effect(action: &Action, is_change: CommandFilter) -> bool {
     match action {
-        Action::Script { line, .. } => !is_read_only_line(line, counts),
+        Action::Script { line, .. } => !is_read_only_line(line, is_change),
         // The effects of a shell line are recorded as separate actions.
         Action::Shell { .. } => false,
         Action::CloseClient(_) => true,
-        Action::Type { line, .. } => typed_line_has_effect(line, counts),
-        Action::Command { argv, .. } => counts(argv),
-        Action::OpenClient { argv, .. } => redis_cli_has_effect(argv, counts),
+        Action::Type { line, .. } => typed_line_has_effect(line, is_change),
+        Action::Command { argv, .. } => is_change(argv),
+        Action::OpenClient { argv, .. } => redis_cli_has_effect(argv, is_change),
         Action::RunJob { argv, stdin, .. } => {
-            redis_cli_has_effect(argv, counts)
+            redis_cli_has_effect(argv, is_change)
                 || stdin
                     .iter()
                     .flat_map(|lines| lines.lines())
-                    .any(|it| typed_line_has_effect(it, counts))
+                    .any(|it| typed_line_has_effect(it, is_change))
         }
         _ => match action.category() {
             ActionCategory::Connection | ActionCategory::Terminal => false,
@@ -124,14 +124,14 @@ fn has_effect(action: &Action, counts: CommandFilter) -> bool {
 }
 
 /// Whether a shell line consists only of programs that change nothing.
-fn is_read_only_line(line: &str, counts: CommandFilter) -> bool {
+fn is_read_only_line(line: &str, is_change: CommandFilter) -> bool {
     const READERS: [&str; 13] = [
         "cat", "ls", "echo", "pwd", "grep", "awk", "cut", "sort", "uniq", "head", "tail", "wc",
         "ps",
     ];
-    let looks = |words: &Vec<String>| match words.iter().position(|word| word == "redis-cli") {
+    let only_reads = |words: &Vec<String>| match words.iter().position(|word| word == "redis-cli") {
         Some(at) => {
-            !redis_cli_has_effect(&words[at + 1..], counts)
+            !redis_cli_has_effect(&words[at + 1..], is_change)
                 && !args::reads_commands(&words[at + 1..])
                 && (at == 0 || words[1] == "exec")
         }
@@ -143,25 +143,25 @@ fn is_read_only_line(line: &str, counts: CommandFilter) -> bool {
     };
     !line.contains(['>', '`'])
         && !line.contains("$(")
-        && slotlab_client_tools::compose::pipelines(line).iter().flatten().all(looks)
+        && slotlab_client_tools::compose::pipelines(line).iter().flatten().all(only_reads)
 }
 
 /// Whether a line typed at a redis-cli prompt counts as a change.
-fn typed_line_has_effect(line: &str, counts: CommandFilter) -> bool {
+fn typed_line_has_effect(line: &str, is_change: CommandFilter) -> bool {
     let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
     // A leading number is a repeat count, as in `5 incr hits`.
-    let repeats = words.first().is_some_and(|word| word.parse::<u32>().is_ok());
-    counts(&words[usize::from(repeats)..])
+    let has_count = words.first().is_some_and(|word| word.parse::<u32>().is_ok());
+    is_change(&words[usize::from(has_count)..])
 }
 
 /// Whether running `redis-cli` with these arguments counts as a change.
-fn redis_cli_has_effect(argv: &[String], counts: CommandFilter) -> bool {
+fn redis_cli_has_effect(argv: &[String], is_change: CommandFilter) -> bool {
     if let Some(at) = argv.iter().position(|word| word == "--cluster") {
         return argv
             .get(at + 1)
-            .is_some_and(|does| !READ_ONLY_CLUSTER_SUBCOMMANDS.contains(&does.as_str()));
+            .is_some_and(|subcommand| !READ_ONLY_CLUSTER_SUBCOMMANDS.contains(&subcommand.as_str()));
     }
-    args::parse(argv).is_ok_and(|options| counts(&options.command))
+    args::parse(argv).is_ok_and(|options| is_change(&options.command))
 }
 
 /// Whether a Redis command may change keys or server state.
@@ -180,16 +180,16 @@ fn writes(words: &[String]) -> bool {
 }
 
 /// Picks the action that best describes a group of actions.
-pub(crate) fn most_significant_action<'a>(acts: &[&'a Entry]) -> Option<&'a Entry> {
-    let is = |wanted: fn(&Action) -> bool| {
-        let mut acts = acts.iter();
-        acts.find(|entry| entry.action().is_some_and(wanted)).copied()
+pub(crate) fn most_significant_action<'a>(entries: &[&'a Entry]) -> Option<&'a Entry> {
+    let find_first = |predicate: fn(&Action) -> bool| {
+        let mut entries = entries.iter();
+        entries.find(|entry| entry.action().is_some_and(predicate)).copied()
     };
-    let loud = acts.iter().filter(|entry| importance(entry) == Importance::Major).count();
+    let major_count = entries.iter().filter(|entry| importance(entry) == Importance::Major).count();
     // A kill, disk loss and restart is described by the disk loss; a shell line that stops two servers, by the line.
-    is(|action| matches!(action, Action::LoseDisk(_)))
-        .or_else(|| is(|action| matches!(action, Action::Shell { .. })).filter(|_| loud != 1))
-        .or_else(|| acts.iter().max_by_key(|entry| importance(entry)).copied())
+    find_first(|action| matches!(action, Action::LoseDisk(_)))
+        .or_else(|| find_first(|action| matches!(action, Action::Shell { .. })).filter(|_| major_count != 1))
+        .or_else(|| entries.iter().max_by_key(|entry| importance(entry)).copied())
 }
 
 #[cfg(test)]

@@ -27,14 +27,14 @@ impl Run {
         run.go_to_beginning();
         run
     }
-    /// Like `whole`, but applies `pins` first and then replays the actions of `old` up to its cursor.
+    /// Like `formed`, but applies `pins` first and then replays the actions of `old` up to its cursor.
     pub(crate) fn formed_with_pins(spec: &Spec, pins: &Pins, old: &Run) -> Result<Run, Refusal> {
         let origin = World::new(spec, old.world().seed());
-        let mut ahead = origin.clone();
-        ahead.apply(&Action::Pin(pins.clone().into()), &mut ())?;
+        let mut pinned = origin.clone();
+        pinned.apply(&Action::Pin(pins.clone().into()), &mut ())?;
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         let mut run =
-            Run::with_roles(origin, forecast::future_roles(&ahead, &servers), old.warnings.clone());
+            Run::with_roles(origin, forecast::future_roles(&pinned, &servers), old.warnings.clone());
         run.replay_action(&Action::Pin(pins.clone().into()))?;
         run.go_to_beginning();
         let zero = run.zero();
@@ -59,22 +59,22 @@ impl Run {
         self.seek(zero);
         self.set_clock_zero(zero);
     }
-    /// Like `whole`, for a run that is not displayed. It skips the role forecast, which only the layout needs.
+    /// Like `formed`, for a run that is not displayed. It skips the role forecast, which only the layout needs.
     pub(crate) fn formed_headless(spec: &Spec, seed: Seed) -> Run {
         let origin = World::new(spec, seed);
-        let parts = vec![FutureRole::Unassigned; spec.servers().count()];
-        let mut run = Run::headless(origin, parts, Vec::new());
+        let roles = vec![FutureRole::Unassigned; spec.servers().count()];
+        let mut run = Run::headless(origin, roles, Vec::new());
         let servers = run.shown_servers().to_vec();
-        let mut find = FormationSearch::new(run.world());
-        while let Some(next) = find.next(run.world(), &servers) {
-            // The last step is not known in advance. Anchoring every tenth one leaves an anchor close enough to it.
-            match next.micros_since(find.start) % (10 * CHECK_INTERVAL.micros()) {
+        let mut search = FormationSearch::new(run.world());
+        while let Some(next) = search.next(run.world(), &servers) {
+            // The last step is not known in advance. A snapshot at every tenth one leaves one close enough to it.
+            match next.micros_since(search.start) % (10 * CHECK_INTERVAL.micros()) {
                 0 => run.timeline.seek_and_snapshot(next),
                 _ => run.timeline.seek(next),
             }
         }
-        run.seek(find.formed_at);
-        run.set_clock_zero(find.formed_at);
+        run.seek(search.formed_at);
+        run.set_clock_zero(search.formed_at);
         run
     }
 }
@@ -134,17 +134,17 @@ impl FormationSearch {
             // If some servers start out down, start early so that the user sees the consequences.
             let is_down =
                 |ix| world.spec().container(ix).is_some_and(|container| container.starts_stopped);
-            let is_there = |&ix: &ContainerIx| is_down(ix) || world.node(ix).is_some();
-            if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_there) {
-                let serves = *self.serving_from.get_or_insert(now + SETTLE_TIME);
-                self.formed_at = now.max(serves);
+            let is_settled = |&ix: &ContainerIx| is_down(ix) || world.node(ix).is_some();
+            if servers.iter().any(|&ix| is_down(ix)) && servers.iter().all(is_settled) {
+                let serving_at = *self.serving_from.get_or_insert(now + SETTLE_TIME);
+                self.formed_at = now.max(serving_at);
                 return (now < self.end && world.is_syncing()).then_some(now + CHECK_INTERVAL);
             }
             // A cluster that is never joined gets no further than having its slots assigned.
             let running = servers.iter().filter(|&&ix| world.node(ix).is_some()).count();
-            let all = (running, world.availability().owners().len());
-            if self.max_progress < all {
-                (self.formed_at, self.max_progress) = (now, all);
+            let progress = (running, world.availability().owners().len());
+            if self.max_progress < progress {
+                (self.formed_at, self.max_progress) = (now, progress);
             }
             if world.is_fully_synced(servers) && !awaits_first_ping(world) {
                 self.formed_at = now;

@@ -57,7 +57,7 @@ impl BranchData {
         }
     }
     /// The state for a branch that forks from this one at `entry`. Terminal input from `entry` on is dropped.
-    pub(crate) fn fork(&self, spec: &Spec, seats: ServerPlacement, entry: EntryId) -> BranchData {
+    pub(crate) fn fork(&self, spec: &Spec, placement: ServerPlacement, entry: EntryId) -> BranchData {
         let mut data = BranchData {
             terminals: self.terminals.clone(),
             prompts: self.prompts.clone(),
@@ -65,17 +65,17 @@ impl BranchData {
             baselines: self.baselines.clone(),
             replies: self.replies.clone(),
             operations: self.operations.for_new_branch(),
-            ..BranchData::new(spec, seats)
+            ..BranchData::new(spec, placement)
         };
         data.terminals.forget_from(entry);
         data.prompts.split_off(&entry);
         data.replies.split_off(&entry);
         data
     }
-    /// Indexes the new log entries, and updates the stories and beats.
+    /// Indexes the new log entries, and updates the stories and narration steps.
     pub(crate) fn index_new_entries(&mut self, timeline: &Timeline, places: &ClientPlaces) {
-        let known = BranchClients { terminals: &self.terminals, places };
-        self.index.read(timeline.whole_log(), timeline.world().spec(), &known);
+        let clients = BranchClients { terminals: &self.terminals, places };
+        self.index.read(timeline.whole_log(), timeline.world().spec(), &clients);
         self.stories.read_branch(timeline);
         self.narration_steps = narration_steps(&self.stories, &self.operations);
     }
@@ -114,7 +114,7 @@ impl BranchData {
     /// The prompt at which a terminal's last line was typed.
     pub(crate) fn last_prompt(&self, client: ClientId) -> Option<&str> {
         let mut typed = self.prompts.values().rev();
-        typed.find(|(of, _)| *of == Some(client)).map(|(_, prompt)| prompt.as_str())
+        typed.find(|(typed_to, _)| *typed_to == Some(client)).map(|(_, prompt)| prompt.as_str())
     }
 }
 

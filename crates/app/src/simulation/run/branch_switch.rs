@@ -74,9 +74,9 @@ impl Run {
         mark: &RunMark,
         at: Time,
     ) -> Option<&[(Time, Action)]> {
-        let parted = self.timeline.fork_time(mark.branch_id(), self.timeline.current_branch());
-        let acts = self.timeline.applied_actions().get(mark.history_mark.applied..)?;
-        parted.is_none_or(|parted| at <= parted).then_some(acts)
+        let forked_at = self.timeline.fork_time(mark.branch_id(), self.timeline.current_branch());
+        let actions = self.timeline.applied_actions().get(mark.history_mark.applied..)?;
+        forked_at.is_none_or(|forked_at| at <= forked_at).then_some(actions)
     }
     /// The main action that changed something since `mark`, if any, and the mark's branch if the run has left it.
     /// `None` if the user has not acted since, or if the mark belongs to another run.
@@ -88,23 +88,23 @@ impl Run {
         {
             return None;
         }
-        let acts = self.actions_since(mark);
-        let changes = |entry: &&Entry| entry.action().is_some_and(action_impact::changes);
-        let action = if acts.iter().any(changes) {
-            action_impact::most_significant_action(&acts)
+        let actions = self.actions_since(mark);
+        let is_change = |entry: &&Entry| entry.action().is_some_and(action_impact::changes);
+        let action = if actions.iter().any(is_change) {
+            action_impact::most_significant_action(&actions)
         } else {
             None
         };
-        let here = self.timeline.current_branch();
-        let parted = (here != mark.history_mark.branch).then_some(mark.history_mark.branch);
-        Some((action, parted))
+        let current = self.timeline.current_branch();
+        let left_branch = (current != mark.history_mark.branch).then_some(mark.history_mark.branch);
+        Some((action, left_branch))
     }
     /// The user's own actions since `mark`.
     pub(crate) fn actions_since(&self, mark: &RunMark) -> Vec<&Entry> {
         let log = self.timeline.whole_log();
         // A lesson's form may have gone back before `mark`, to act in a new branch.
-        let parted = self.timeline.fork_time(mark.branch_id(), self.timeline.current_branch());
-        let since = &log[match parted.filter(|at| *at < mark.history_mark.at) {
+        let forked_at = self.timeline.fork_time(mark.branch_id(), self.timeline.current_branch());
+        let since = &log[match forked_at.filter(|at| *at < mark.history_mark.at) {
             Some(at) => log.partition_point(|entry| entry.at <= at),
             None => log.partition_point(|entry| entry.id <= mark.last_entry),
         }..];
@@ -135,10 +135,10 @@ impl Run {
         let from = self.timeline.current_branch();
         self.timeline.undo_from(mark.history_mark);
         let first = EntryId(mark.last_entry.0 + 1);
-        let seats = self.all_branch_data[mark.history_mark.branch.0].placement.clone();
+        let server_placement = self.all_branch_data[mark.history_mark.branch.0].placement.clone();
         let data = self.all_branch_data[mark.history_mark.branch.0].fork(
             self.initial_spec(),
-            seats,
+            server_placement,
             first,
         );
         self.all_branch_data.push(data);
@@ -157,30 +157,30 @@ impl Run {
     }
     /// Another visible branch with the same number.
     fn branch_with_same_number(&self, branch: BranchId) -> Option<BranchId> {
-        let own = self.number_of(branch);
-        let same = |other: &BranchId| *other != branch && self.number_of(*other) == own;
-        self.branch_views().map(|other| other.id).find(same)
+        let number = self.number_of(branch);
+        let has_same_number = |other: &BranchId| *other != branch && self.number_of(*other) == number;
+        self.branch_views().map(|other| other.id).find(has_same_number)
     }
-    /// Switches to branch `to` at the current time, hiding the branch that is left if `aside` is set. Returns whether
+    /// Switches to branch `to` at the current time, hiding the branch that is left with `hides_left`. Returns whether
     /// the current time was reached, as in [`Run::undo_since`], and whether `to` had been hidden.
-    pub(crate) fn switch_at_current_time(&mut self, to: BranchId, aside: bool) -> (bool, bool) {
+    pub(crate) fn switch_at_current_time(&mut self, to: BranchId, hides_left: bool) -> (bool, bool) {
         let (now, from) = (self.world().now(), self.timeline.current_branch());
-        let was_aside = self.undone_branches.remove(&to);
-        if aside {
+        let was_hidden = self.undone_branches.remove(&to);
+        if hides_left {
             self.undone_branches.insert(from);
         }
         self.claim_branch_number(to);
         self.timeline.switch(to);
-        (self.catch_up_to(now), was_aside)
+        (self.catch_up_to(now), was_hidden)
     }
     /// Makes a hidden branch visible again; false if it was not hidden. If a visible branch has the same number, that
     /// one keeps it, because the user may already know it by that number.
     pub(crate) fn unhide_branch(&mut self, branch: BranchId) -> bool {
-        let was_aside = self.undone_branches.remove(&branch);
-        if was_aside && self.branch_with_same_number(branch).is_some() {
+        let was_hidden = self.undone_branches.remove(&branch);
+        if was_hidden && self.branch_with_same_number(branch).is_some() {
             self.branch_numbers[branch.0] = self.next_number();
         }
-        was_aside
+        was_hidden
     }
     /// Moves the cursor to `now`, simulating beyond the horizon if needed. Returns false if that exceeds `MAX_EVENTS`.
     fn catch_up_to(&mut self, now: Time) -> bool {

@@ -74,24 +74,24 @@ impl Run {
         let first = before.first_operation;
         let operations =
             (first..history.end().min(first + RECENT)).filter_map(|it| history.numbered(it));
-        let done: Vec<_> = operations.filter(|it| it.outcome == Outcome::Acknowledged).collect();
-        let (mut changes, mut expired, mut missing) = (Vec::new(), 0, 0);
+        let acknowledged: Vec<_> = operations.filter(|it| it.outcome == Outcome::Acknowledged).collect();
+        let (mut changes, mut expired, mut deleted) = (Vec::new(), 0, 0);
         for now in &now.masters {
             let Some(then) = before.masters.iter().find(|it| it.node == now.node) else { continue };
             let keys = now.evicted.saturating_sub(then.evicted);
             changes.extend((0 < keys).then_some(Change::Evicted { node: now.node, keys }));
-            let own_expired = now.expired.saturating_sub(then.expired);
-            expired += own_expired;
+            let node_expired = now.expired.saturating_sub(then.expired);
+            expired += node_expired;
             let deletes = |it: &&Operation| {
                 it.node() == Some(now.node)
                     && has_word(it, 0, &["del", "unlink", "flushall", "flushdb"])
             };
-            if done.iter().any(deletes) {
-                missing += then.keys.saturating_sub(now.keys + keys + own_expired);
+            if acknowledged.iter().any(deletes) {
+                deleted += then.keys.saturating_sub(now.keys + keys + node_expired);
             }
         }
-        changes.extend((0 < missing).then_some(Change::Deleted { keys: missing }));
-        done.iter().for_each(|it| add_settings(it, &mut changes));
+        changes.extend((0 < deleted).then_some(Change::Deleted { keys: deleted }));
+        acknowledged.iter().for_each(|it| add_settings(it, &mut changes));
         let census = self.key_census();
         let moves = census.moves().filter(|(_, it)| before.at <= it.at && 0 < it.keys);
         if let [(slot, it)] = moves.take(2).collect::<Vec<_>>()[..] {

@@ -37,11 +37,11 @@ impl FutureRole {
         }
     }
     /// The index of the server that represents this one when a shard is drawn as one disc: its master, or else its own
-    /// index `place`.
-    pub const fn representative(self, place: usize) -> usize {
+    /// index.
+    pub const fn representative(self, own_index: usize) -> usize {
         match self {
             FutureRole::ReplicaOf(master) => master,
-            FutureRole::Master { .. } | FutureRole::Unassigned | FutureRole::AddedLater => place,
+            FutureRole::Master { .. } | FutureRole::Unassigned | FutureRole::AddedLater => own_index,
         }
     }
 }
@@ -53,9 +53,9 @@ const CHECK_INTERVAL: Millis = Millis(250);
 
 /// The future role of each server, in the order of `servers`.
 pub fn future_roles(origin: &World, servers: &[ContainerIx]) -> Vec<FutureRole> {
-    let mut enough = u64::MAX;
-    let parts = Forecast::new(origin, servers, &[]).advance(&mut enough);
-    parts.unwrap_or_else(|| vec![FutureRole::Unassigned; servers.len()])
+    let mut unlimited = u64::MAX;
+    let roles = Forecast::new(origin, servers, &[]).advance(&mut unlimited);
+    roles.unwrap_or_else(|| vec![FutureRole::Unassigned; servers.len()])
 }
 
 /// A role prediction that can be computed incrementally.
@@ -81,16 +81,16 @@ impl Forecast {
     }
     /// The roles that the spec's existing node table states, if it has one. They need no simulation.
     fn roles_from_spec(&self) -> Option<Vec<FutureRole>> {
-        let known = self.world.spec().shared_nodes_conf.as_deref()?;
-        let lines = known.lines().filter(|line| !line.starts_with("vars "));
+        let nodes_conf = self.world.spec().shared_nodes_conf.as_deref()?;
+        let lines = nodes_conf.lines().filter(|line| !line.starts_with("vars "));
         let nodes: Vec<NodeLine> = lines.map(str::parse).collect::<Result<_, _>>().ok()?;
-        let place = |id: NodeId| {
-            let is_it = |ix: &ContainerIx| {
+        let index_of = |id: NodeId| {
+            let has_id = |ix: &ContainerIx| {
                 self.world.server(*ix).is_some_and(|server| server.node_id == Some(id))
             };
-            self.servers.iter().position(is_it)
+            self.servers.iter().position(has_id)
         };
-        let part = |ix: &ContainerIx| {
+        let role_of = |ix: &ContainerIx| {
             let is_down =
                 self.world.spec().container(*ix).is_none_or(|container| container.starts_stopped);
             let id = self.world.server(*ix).and_then(|server| server.node_id);
@@ -100,18 +100,18 @@ impl Forecast {
                 .filter(|line| !is_down || !line.slots.is_empty());
             match line.map(|line| (line.master, &line.slots)) {
                 Some((Some(master), _)) => {
-                    place(master).map_or(FutureRole::Unassigned, FutureRole::ReplicaOf)
+                    index_of(master).map_or(FutureRole::Unassigned, FutureRole::ReplicaOf)
                 }
                 Some((None, slots)) => FutureRole::of_slots(slots),
                 None => FutureRole::Unassigned,
             }
         };
-        Some(self.servers.iter().map(part).collect())
+        Some(self.servers.iter().map(role_of).collect())
     }
     /// Continues the simulation within the budget `events`. Returns the role of each server once the roles are known.
     pub fn advance(&mut self, events: &mut u64) -> Option<Vec<FutureRole>> {
-        if let Some(parts) = self.roles_from_spec() {
-            return Some(parts);
+        if let Some(roles) = self.roles_from_spec() {
+            return Some(roles);
         }
         loop {
             let stop =
@@ -148,14 +148,14 @@ fn observed_role(world: &World, servers: &[ContainerIx], ix: ContainerIx) -> Fut
     let me = node.cluster().me();
     if let Some(master) = me.master() {
         let master = node.cluster().peer(master).id();
-        let is_it = |ix: &ContainerIx| {
+        let is_its_master = |ix: &ContainerIx| {
             world.node_id(*ix) == Some(master)
                 && (world.node(*ix).is_some()
                     || observed_role(world, servers, *ix) != FutureRole::Unassigned)
         };
         return servers
             .iter()
-            .position(is_it)
+            .position(is_its_master)
             .map_or(FutureRole::Unassigned, FutureRole::ReplicaOf);
     }
     FutureRole::of_slots(me.slots())

@@ -5,16 +5,16 @@ use slotlab_common::model::spec::{Container, ContainerIx, Program};
 use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
 
 /// Whether a new cluster's slots have owners that still wait for each other.
-pub(super) fn is_forming(run: &Run, service: &SlotAvailability) -> bool {
+pub(super) fn is_forming(run: &Run, slots: &SlotAvailability) -> bool {
     run.world().spec().is_fresh()
-        && !service.owners().is_empty()
-        && run.timeline().availability().iter().all(|(_, service)| service.served() == 0)
+        && !slots.owners().is_empty()
+        && run.timeline().availability().iter().all(|(_, slots)| slots.served() == 0)
 }
 
 /// Whether there is a cluster: it has formed, and a slot has an owner.
 pub(crate) fn has_cluster(run: &Run) -> bool {
-    let service = run.world().availability();
-    0 < service.count(|answer| answer != SlotStatus::Unowned) && !is_forming(run, &service)
+    let slots = run.world().availability();
+    0 < slots.count(|status| status != SlotStatus::Unowned) && !is_forming(run, &slots)
 }
 
 impl Run {

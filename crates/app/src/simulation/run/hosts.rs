@@ -129,11 +129,11 @@ impl Run {
 
     /// The server that an added one was modelled on.
     fn template_of(&self, ix: ContainerIx) -> Option<ContainerIx> {
-        let mut models =
+        let mut templates =
             self.timeline().applied_actions().iter().filter_map(|(_, action)| match action {
                 Action::AddServer { template } => Some(*template),
                 _ => None,
             });
-        models.nth(usize::from(ix.0).checked_sub(self.initial_container_count)?)
+        templates.nth(usize::from(ix.0).checked_sub(self.initial_container_count)?)
     }
 }

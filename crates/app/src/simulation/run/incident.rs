@@ -80,8 +80,8 @@ impl Incident {
 
     /// Its story as it is known at the cursor.
     pub(crate) fn story(self, run: &Run) -> Option<Story> {
-        let own = run.stories().all().filter(|story| story.node == self.node);
-        let later = own.filter(|story| self.at <= story.began + TOLERANCE);
+        let node_stories = run.stories().all().filter(|story| story.node == self.node);
+        let later = node_stories.filter(|story| self.at <= story.began + TOLERANCE);
         later.min_by_key(|story| story.began.0.abs_diff(self.at.0))?.until(run.world().now())
     }
 
@@ -112,16 +112,16 @@ impl Incident {
     /// The time after which failed calls have another cause: the next fault, or an outage after a lasting recovery.
     fn end(self, run: &Run) -> Option<Time> {
         let next_fault = self.next_fault(run);
-        let settled = self.story(run).and_then(|story| {
+        let settled_at = self.story(run).and_then(|story| {
             Some(story.chapters.iter().map(|it| it.at).fold(story.settled_at()?, Time::max))
         });
-        let Some(mut recovered) = settled else { return next_fault };
+        let Some(mut recovered_at) = settled_at else { return next_fault };
         for outage in run.world().application_outages(self.client(run), self.at, next_fault) {
-            if recovered + STABLE_TIME < outage.from {
+            if recovered_at + STABLE_TIME < outage.from {
                 return Some(outage.from);
             }
             let Some(to) = outage.to else { break };
-            recovered = recovered.max(to);
+            recovered_at = recovered_at.max(to);
         }
         next_fault
     }

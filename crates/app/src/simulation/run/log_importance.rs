@@ -15,12 +15,12 @@ pub enum Importance {
     Major,
 }
 
-/// The weight of an entry.
+/// The importance of an entry.
 pub fn importance(entry: &Entry) -> Importance {
     match &entry.kind {
-        EntryKind::Server(fact) => of_server_event(fact),
+        EntryKind::Server(event) => of_server_event(event),
         EntryKind::Action(action) => of_action(action),
-        EntryKind::Container(life) => of_container_event(*life),
+        EntryKind::Container(container_event) => of_container_event(*container_event),
         EntryKind::Logged(_)
         | EntryKind::Output(_)
         | EntryKind::Reply(_)
@@ -37,8 +37,8 @@ pub fn importance(entry: &Entry) -> Importance {
     }
 }
 
-fn of_server_event(fact: &ServerEvent) -> Importance {
-    match fact {
+fn of_server_event(event: &ServerEvent) -> Importance {
+    match event {
         ServerEvent::Refused { .. }
         | ServerEvent::DataFileUnreadable { .. }
         | ServerEvent::Pfail { .. }
@@ -110,8 +110,8 @@ fn of_action(action: &Action) -> Importance {
     }
 }
 
-fn of_container_event(life: ContainerEvent) -> Importance {
-    match life {
+fn of_container_event(event: ContainerEvent) -> Importance {
+    match event {
         ContainerEvent::Exited(0) | ContainerEvent::NewAddressAssigned { .. } => Importance::Minor,
         ContainerEvent::Exited(_)
         | ContainerEvent::PowerLost

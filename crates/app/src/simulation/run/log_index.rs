@@ -71,8 +71,8 @@ pub struct Index {
 }
 
 /// The prefix of an ascending list of log positions that lies before `end`.
-pub fn until(places: &[usize], end: usize) -> &[usize] {
-    &places[..places.partition_point(|&place| place < end)]
+pub fn until(positions: &[usize], end: usize) -> &[usize] {
+    &positions[..positions.partition_point(|&position| position < end)]
 }
 
 impl Index {
@@ -96,9 +96,9 @@ impl Index {
             replica_moves: Vec::new(),
         }
     }
-    /// The entries of at least this weight. `Quiet` entries are never included.
-    pub fn at_least(&self, weight: Importance) -> &[usize] {
-        match weight {
+    /// The entries of at least this importance. `Routine` entries are never included.
+    pub fn at_least(&self, importance: Importance) -> &[usize] {
+        match importance {
             Importance::Routine | Importance::Minor => &self.by_importance[0],
             Importance::Major => &self.by_importance[1],
         }
@@ -145,44 +145,44 @@ impl Index {
     }
     /// The exit code of one of the learner's programs, if it ended within the first `end` log entries.
     pub fn exit_code(&self, client: ClientId, end: usize) -> Option<i32> {
-        self.exits.get(&client).filter(|(place, _)| *place < end).map(|(_, code)| *code)
+        self.exits.get(&client).filter(|(position, _)| *position < end).map(|(_, code)| *code)
     }
 
     /// Indexes the log entries that were added since the last call.
     pub(crate) fn read(&mut self, log: &[Entry], spec: &Spec, clients: &impl KnownClients) {
-        for (place, entry) in log.iter().enumerate().skip(self.entries_read) {
-            self.index_entry(place, entry, log, spec, clients);
+        for (position, entry) in log.iter().enumerate().skip(self.entries_read) {
+            self.index_entry(position, entry, log, spec, clients);
         }
         self.entries_read = log.len();
     }
 
     fn index_entry(
         &mut self,
-        place: usize,
+        position: usize,
         entry: &Entry,
         log: &[Entry],
         spec: &Spec,
         clients: &impl KnownClients,
     ) {
-        let weight = importance(entry);
-        if Importance::Minor <= weight {
-            self.by_importance[0].push(place);
+        let level = importance(entry);
+        if Importance::Minor <= level {
+            self.by_importance[0].push(position);
         }
-        if Importance::Major <= weight {
-            self.by_importance[1].push(place);
+        if Importance::Major <= level {
+            self.by_importance[1].push(position);
         }
         if matches!(entry.kind, EntryKind::Write(_)) {
-            self.writes.push(place);
+            self.writes.push(position);
         }
         if let EntryKind::KeysAdded { .. } | EntryKind::Action(Action::SetTraffic { .. }) =
             &entry.kind
         {
-            self.key_workloads.push(place);
+            self.key_workloads.push(position);
         }
         match entry.server_event() {
             Some(ServerEvent::NodeJoined { .. }) if self.membership.is_empty() => {}
             Some(ServerEvent::NodeJoined { .. } | ServerEvent::Forgotten { .. }) => {
-                self.membership.push(place)
+                self.membership.push(position)
             }
             _ => {}
         }
@@ -197,38 +197,38 @@ impl Index {
                     ..
                 }),
             ) if self.replicas.contains(&ix) => {
-                self.replica_moves.push(place);
+                self.replica_moves.push(position);
             }
             _ => {}
         }
         if self.compose_up.handle_entry(spec, entry) {
-            self.up_steps.push(place);
+            self.up_steps.push(position);
         }
         match entry.source {
-            EntrySource::User => self.index_user_entry(place, entry, log),
-            EntrySource::Client(client) => self.index_client_entry(place, entry, client, clients),
-            EntrySource::Container(ix) => self.index_container_entry(place, entry, ix, log),
+            EntrySource::User => self.index_user_entry(position, entry, log),
+            EntrySource::Client(client) => self.index_client_entry(position, entry, client, clients),
+            EntrySource::Container(ix) => self.index_container_entry(position, entry, ix, log),
         }
     }
 
-    fn index_user_entry(&mut self, place: usize, entry: &Entry, log: &[Entry]) {
-        let before = place.checked_sub(1).and_then(|before| log[before].action());
-        let typed = matches!(before, Some(Action::Shell { .. }));
+    fn index_user_entry(&mut self, position: usize, entry: &Entry, log: &[Entry]) {
+        let before = position.checked_sub(1).and_then(|before| log[before].action());
+        let follows_shell_line = matches!(before, Some(Action::Shell { .. }));
         match &entry.kind {
             EntryKind::Action(Action::Type { .. } | Action::Shell { .. }) => {
-                self.terminals.push(place);
-                self.typed.push(place);
+                self.terminals.push(position);
+                self.typed.push(position);
             }
             EntryKind::Action(
                 Action::RunJob { stdin: Some(_), .. }
                 | Action::Script { mode: ScriptMode::Procedure, .. },
-            ) => self.typed.push(place),
+            ) => self.typed.push(position),
             // Without a preceding shell line, this action is the only record of the command.
-            EntryKind::Action(Action::OpenClient { argv, .. }) if is_manager(argv) && !typed => {
-                self.terminals.push(place);
+            EntryKind::Action(Action::OpenClient { argv, .. }) if is_manager(argv) && !follows_shell_line => {
+                self.terminals.push(position);
             }
             EntryKind::Action(Action::Bytes { .. } | Action::Interrupt(_)) => {
-                self.terminals.push(place);
+                self.terminals.push(position);
             }
             _ => {}
         }
@@ -241,10 +241,10 @@ impl Index {
         client: ClientId,
         clients: &impl KnownClients,
     ) {
-        let terminal = clients.is_terminal(client);
+        let in_terminal = clients.is_terminal(client);
         match (&entry.kind, clients.place(client)) {
-            (EntryKind::Output(_), _) if terminal => self.terminals.push(position),
-            (EntryKind::Ended(code), _) if terminal => {
+            (EntryKind::Output(_), _) if in_terminal => self.terminals.push(position),
+            (EntryKind::Ended(code), _) if in_terminal => {
                 self.exits.insert(client, (position, *code));
             }
             (EntryKind::Output(output), Some(Place::Container(container))) => {
@@ -303,13 +303,13 @@ impl Index {
             // Docker watches only a container's first process, which is still running.
             EntryKind::Container(ContainerEvent::Exited(_)) if killed_inside(entry, log) => return,
             _ if let Some(code) = entry.exit_code() => DockerOutput::Exited(code),
-            EntryKind::Container(life) => match start_error(*life) {
+            EntryKind::Container(event) => match start_error(*event) {
                 Some(why) => DockerOutput::Refused(why),
                 None => return,
             },
             _ => return,
         };
-        if self.compose_up.ended_at().is_some_and(|over| over < entry.at) {
+        if self.compose_up.ended_at().is_some_and(|up_ended_at| up_ended_at < entry.at) {
             self.printed.push(DockerLine { position, container, output });
         }
     }
@@ -317,7 +317,7 @@ impl Index {
 
 /// Whether the user killed only the server process, leaving its container running.
 fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
-    let Some(Cause::Entry(because)) = exited.cause else { return false };
-    let found = log.binary_search_by_key(&because, |entry| entry.id);
-    found.is_ok_and(|place| matches!(log[place].kind, EntryKind::Action(Action::KillProcess(_))))
+    let Some(Cause::Entry(cause_id)) = exited.cause else { return false };
+    let found = log.binary_search_by_key(&cause_id, |entry| entry.id);
+    found.is_ok_and(|position| matches!(log[position].kind, EntryKind::Action(Action::KillProcess(_))))
 }

@@ -16,37 +16,37 @@ const MAX_ENTRIES_PER_FLOOD_REPLY: usize = 4;
 
 /// The base limit on a branch's entries: five times all the writes of an application.
 const MAX_PER_BRANCH: usize = 250_000;
-/// Additional entries allowed per server, because each server logs facts about all the others.
+/// Additional entries allowed per server, because each server logs events about all the others.
 const MAX_PER_SERVER: usize = 750;
 
 impl Run {
     /// Whether the cursor is at the end of a branch that should not grow any more.
     pub(crate) fn is_full(&self) -> bool {
-        let most = MAX_PER_BRANCH + MAX_PER_SERVER * self.shown_servers().len();
-        most < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
+        let max_entries = MAX_PER_BRANCH + MAX_PER_SERVER * self.shown_servers().len();
+        max_entries < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
     }
 
     /// The terminals that flood the log with repeated commands. Empty unless the cursor is at the end of the branch.
     pub(crate) fn flooding_terminals(&self) -> Vec<ClientId> {
         let log = self.timeline.whole_log();
-        let lately = &log[log.len().saturating_sub(MAX_FLOOD_ENTRIES)..];
-        let acted = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
-        let is_long = lately.len() == MAX_FLOOD_ENTRIES && acted < lately[0].at;
+        let recent = &log[log.len().saturating_sub(MAX_FLOOD_ENTRIES)..];
+        let last_action_at = self.timeline.actions().last().map_or(self.start(), |(at, _)| *at);
+        let is_long = recent.len() == MAX_FLOOD_ENTRIES && last_action_at < recent[0].at;
         if !is_long || self.world().now() < self.timeline.horizon() {
             return Vec::new();
         }
         // `redis-cli --cluster` is left out: it has no single address, and it terminates however much it prints.
         let busy =
-            self.world().clients().filter(|own| own.prompt.is_none() && own.address.is_some());
-        let answers = |client| {
+            self.world().clients().filter(|it| it.prompt.is_none() && it.address.is_some());
+        let count_replies = |client| {
             let is_answer =
-                |two: &&[Entry]| two[0].at < two[1].at && printing_client(&two[1]) == Some(client);
-            (client, lately.windows(2).filter(is_answer).count())
+                |pair: &&[Entry]| pair[0].at < pair[1].at && printing_client(&pair[1]) == Some(client);
+            (client, recent.windows(2).filter(is_answer).count())
         };
-        let busy: Vec<(ClientId, usize)> = busy.map(|own| answers(own.id)).collect();
+        let busy: Vec<(ClientId, usize)> = busy.map(|it| count_replies(it.id)).collect();
         let is_flood = MAX_FLOOD_ENTRIES
-            <= MAX_ENTRIES_PER_FLOOD_REPLY * busy.iter().map(|own| own.1).sum::<usize>();
-        busy.into_iter().filter(|own| is_flood && 0 < own.1).map(|own| own.0).collect()
+            <= MAX_ENTRIES_PER_FLOOD_REPLY * busy.iter().map(|it| it.1).sum::<usize>();
+        busy.into_iter().filter(|it| is_flood && 0 < it.1).map(|it| it.0).collect()
     }
 
     /// Like [`Run::seek`], but stops at a flood or when the branch is full.

@@ -86,7 +86,7 @@ pub struct Run {
     pub(crate) all_branch_data: Vec<BranchData>,
     /// Recently arrived packets, each with the wall-clock time of its arrival in microseconds.
     arrived_packets: VecDeque<(u64, PacketInfo)>,
-    /// The simulated time up to which packets have been copied into `arrived`.
+    /// The simulated time up to which packets have been copied into `arrived_packets`.
     seen_until: Time,
     /// Undone branches. They are kept for redo but not listed.
     pub(crate) undone_branches: BTreeSet<BranchId>,
@@ -117,24 +117,24 @@ impl Run {
     pub fn new(spec: &Spec, seed: Seed, warnings: Vec<String>) -> Run {
         let origin = World::new(spec, seed);
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        let parts = forecast::future_roles(&origin, &servers);
-        Run::with_roles(origin, parts, warnings)
+        let roles = forecast::future_roles(&origin, &servers);
+        Run::with_roles(origin, roles, warnings)
     }
-    /// Creates a run that starts at `origin`. `parts` gives the role of each server once the cluster has formed.
+    /// Creates a run that starts at `origin`. `roles` gives the role of each server once the cluster has formed.
     pub(crate) fn with_roles(
         mut origin: World,
-        parts: Vec<FutureRole>,
+        roles: Vec<FutureRole>,
         warnings: Vec<String>,
     ) -> Run {
         origin.watch_packets(true);
         Run {
             sample_interval: SAMPLE_INTERVAL,
             has_operations: true,
-            ..Run::headless(origin, parts, warnings)
+            ..Run::headless(origin, roles, warnings)
         }
     }
     /// Creates a run that is not displayed: it records no packets and samples the world only once per simulated hour.
-    pub(crate) fn headless(origin: World, parts: Vec<FutureRole>, warnings: Vec<String>) -> Run {
+    pub(crate) fn headless(origin: World, roles: Vec<FutureRole>, warnings: Vec<String>) -> Run {
         let spec = origin.spec().clone();
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
         // Servers that start out failed already have IDs, which the other nodes refer to.
@@ -156,7 +156,7 @@ impl Run {
             ids,
             places: ClientPlaces::new(),
             dialed: BTreeMap::new(),
-            all_branch_data: vec![BranchData::new(&spec, ServerPlacement::new(parts))],
+            all_branch_data: vec![BranchData::new(&spec, ServerPlacement::new(roles))],
             arrived_packets: VecDeque::new(),
             seen_until: Time::default(),
             undone_branches: BTreeSet::new(),
@@ -237,9 +237,9 @@ impl Run {
     pub fn placement(&self) -> &ServerPlacement {
         &self.branch_data().placement
     }
-    /// The name of the server at index `place` of `servers`.
-    pub fn name(&self, place: usize) -> &str {
-        &self.names[place]
+    /// The name of the server at this index of `servers`.
+    pub fn name(&self, index: usize) -> &str {
+        &self.names[index]
     }
     /// The index of this branch's log, which locates the entries that the page shows.
     pub fn index(&self) -> &Index {
@@ -257,11 +257,11 @@ impl Run {
     pub(crate) fn stories_of(&self, branch: BranchId) -> Option<&Stories> {
         self.all_branch_data.get(branch.0).map(|data| &data.stories)
     }
-    /// The beats (narrated steps of stories and operations) of this branch, up to its horizon.
+    /// The narration steps of this branch's stories and operations, up to its horizon.
     pub fn all_narration_steps(&self) -> &[NarrationStep] {
         &self.branch_data().narration_steps
     }
-    /// The beats up to the cursor.
+    /// The narration steps up to the cursor.
     pub fn narration_steps(&self) -> &[NarrationStep] {
         let steps = self.all_narration_steps();
         &steps[..steps.partition_point(|step| step.at <= self.world().now())]
@@ -305,9 +305,9 @@ impl Run {
 
     /// Applies an action at the cursor and updates the derived state.
     pub(crate) fn act(&mut self, action: Action) -> Result<ActionResult, Refusal> {
-        let done = self.apply_and_record(action)?;
+        let result = self.apply_and_record(action)?;
         self.refresh_derived_state();
-        Ok(done)
+        Ok(result)
     }
     /// Simulates towards `to`, deducting handled events from the budget `events`. Returns true on reaching `to`.
     pub(crate) fn advance_towards(&mut self, to: Time, events: &mut u64) -> bool {
@@ -323,17 +323,17 @@ impl Run {
     /// Replays a recorded action at the cursor.
     pub(crate) fn replay_action(&mut self, action: &Action) -> Result<(), Refusal> {
         // A server that this action removes keeps the colour of its last shard.
-        let seats = &mut self.all_branch_data[self.timeline.current_branch().0].placement;
-        if seats.are_settled() {
-            seats.update(self.timeline.world(), &self.servers);
+        let server_placement = &mut self.all_branch_data[self.timeline.current_branch().0].placement;
+        if server_placement.are_settled() {
+            server_placement.update(self.timeline.world(), &self.servers);
         }
         self.read_operations();
-        let done = self.apply_and_record(action.clone())?;
+        let result = self.apply_and_record(action.clone())?;
         // A program that starts now may have ended by the next sample.
         self.read_operations();
         let place = action.container().map_or(Place::Host, Place::Container);
-        self.places.extend(done.client.map(|client| (client, place)));
-        if let (Action::Dial { to }, Some(client)) = (action, done.client) {
+        self.places.extend(result.client.map(|client| (client, place)));
+        if let (Action::Dial { to }, Some(client)) = (action, result.client) {
             self.dialed.insert(client, *to);
         }
         Ok(())
@@ -349,30 +349,30 @@ impl Run {
         let from = self.timeline.current_branch();
         let change = self.foreground_change(&action);
         let baseline = action_impact::changes(&action).then(|| changes::Baseline::of(self.world()));
-        let done = self.timeline.act(action)?;
+        let result = self.timeline.act(action)?;
         self.user_action_count += 1;
         if self.timeline.current_branch() != from {
-            let seats = self.all_branch_data[from.0].placement.fork(self.world().now());
-            let data = self.all_branch_data[from.0].fork(&self.initial_spec, seats, done.entry);
+            let server_placement = self.all_branch_data[from.0].placement.fork(self.world().now());
+            let data = self.all_branch_data[from.0].fork(&self.initial_spec, server_placement, result.entry);
             self.all_branch_data.push(data);
             self.branch_numbers.push(self.next_number());
         }
         let index = self.timeline.applied_actions().len() - 1;
-        self.branch_data_mut().record_action(index, done.client, baseline);
-        self.record_foreground_change(change, done);
-        Ok(done)
+        self.branch_data_mut().record_action(index, result.client, baseline);
+        self.record_foreground_change(change, result);
+        Ok(result)
     }
     /// Switches to another branch, at its last cursor position or else its horizon. Returns false if that is not
     /// possible.
     pub(crate) fn switch(&mut self, to: BranchId) -> bool {
         let (from, now) = (self.timeline.current_branch(), self.world().now());
-        let goes = self.timeline.switch(to);
-        if goes {
+        let has_switched = self.timeline.switch(to);
+        if has_switched {
             self.last_cursors.insert(from, now);
-            let there = self.last_cursors.get(&to).copied();
-            self.seek(there.unwrap_or(self.timeline.horizon()));
+            let last_cursor = self.last_cursors.get(&to).copied();
+            self.seek(last_cursor.unwrap_or(self.timeline.horizon()));
         }
-        goes
+        has_switched
     }
     /// Moves the cursor, and discards the recently arrived packets, which belong to another moment.
     pub(crate) fn seek(&mut self, to: Time) {
@@ -391,54 +391,54 @@ impl Run {
         }
         next < to
     }
-    /// Advances to `to`, and stamps the packets that arrive with the wall-clock time `wall`.
-    pub(crate) fn advance(&mut self, to: Time, wall: u64) {
+    /// Advances to `to`, and stamps the packets that arrive with the wall-clock time `wall_us`.
+    pub(crate) fn advance(&mut self, to: Time, wall_us: u64) {
         self.timeline.seek(to);
-        self.remember_arrived(wall);
+        self.remember_arrived(wall_us);
     }
-    /// Advances to `to`, but stops at the next beat or after `events` events.
-    pub(crate) fn advance_to_step(&mut self, to: Time, wall: u64, events: u64) {
-        let told = self.narration_steps().len();
+    /// Advances to `to`, but stops at the next narration step or after `events` events.
+    pub(crate) fn advance_to_step(&mut self, to: Time, wall_us: u64, events: u64) {
+        let step_count = self.narration_steps().len();
         let stop = self.world().events_handled() + events;
         while self.world().now() < to && self.world().events_handled() < stop {
             let next = self.world().next_event_time().map_or(to, |at| at.min(to));
-            let known = self.history_lengths();
+            let lengths_before = self.history_lengths();
             self.timeline.seek(next);
-            if known != self.history_lengths() {
+            if lengths_before != self.history_lengths() {
                 self.refresh_derived_state();
             }
-            if told < self.narration_steps().len() {
+            if step_count < self.narration_steps().len() {
                 break;
             }
         }
-        self.remember_arrived(wall);
+        self.remember_arrived(wall_us);
     }
-    /// Advances to the next log entry whose weight is at least `least`.
-    pub(crate) fn next_event(&mut self, wall: u64, least: Importance) {
-        self.timeline.next_event(|entry| least <= importance(entry));
-        self.remember_arrived(wall);
+    /// Advances to the next log entry of at least `min_importance`.
+    pub(crate) fn next_event(&mut self, wall_us: u64, min_importance: Importance) {
+        self.timeline.next_event(|entry| min_importance <= importance(entry));
+        self.remember_arrived(wall_us);
     }
-    /// Goes back to the previous log entry whose weight is at least `least`, or to the start if there is none.
-    pub(crate) fn previous_event(&mut self, least: Importance) {
-        if !self.timeline.previous_event(|entry| least <= importance(entry)) {
+    /// Goes back to the previous log entry of at least `min_importance`, or to the start if there is none.
+    pub(crate) fn previous_event(&mut self, min_importance: Importance) {
+        if !self.timeline.previous_event(|entry| min_importance <= importance(entry)) {
             self.timeline.seek(self.start);
         }
         self.arrived_packets.clear();
         self.seen_until = self.world().now();
         self.refresh_derived_state();
     }
-    fn remember_arrived(&mut self, wall: u64) {
-        let fresh: Vec<PacketInfo> = {
+    fn remember_arrived(&mut self, wall_us: u64) {
+        let new_packets: Vec<PacketInfo> = {
             let world = self.timeline.world();
             let since = self.seen_until;
             world
                 .recent_packets()
                 .rev()
-                .take_while(|note| since < note.ended_at())
+                .take_while(|packet| since < packet.ended_at())
                 .cloned()
                 .collect()
         };
-        self.arrived_packets.extend(fresh.into_iter().rev().map(|note| (wall, note)));
+        self.arrived_packets.extend(new_packets.into_iter().rev().map(|packet| (wall_us, packet)));
         while self.arrived_packets.len() > MAX_ARRIVED_PACKETS {
             self.arrived_packets.pop_front();
         }
@@ -446,28 +446,28 @@ impl Run {
         self.refresh_derived_state();
     }
     /// Forgets packets that arrived too long ago to be shown.
-    pub(crate) fn expire_arrived_packets(&mut self, wall: u64) {
-        self.arrived_packets.retain(|(at, _)| wall < at + IMPORTANT_FADE_OUT_US);
+    pub(crate) fn expire_arrived_packets(&mut self, wall_us: u64) {
+        self.arrived_packets.retain(|(at, _)| wall_us < at + IMPORTANT_FADE_OUT_US);
     }
     /// Refreshes `servers` and `names` if the branch, the container count or the spec revision has changed.
     fn look_up_servers(&mut self) {
         let spec = self.timeline.world().spec();
-        let here = (
+        let cache_key = (
             self.timeline.current_branch(),
             spec.containers.len(),
             self.timeline.world().spec_revision(),
         );
-        if self.servers_cache_key == here {
+        if self.servers_cache_key == cache_key {
             return;
         }
         self.servers = spec.servers().map(|(ix, _)| ix).collect();
         self.names = server_names::current(self.initial_spec(), spec, &self.servers);
-        self.servers_cache_key = here;
+        self.servers_cache_key = cache_key;
     }
-    /// The lengths of this branch's log and service history, used to detect new entries.
+    /// The lengths of this branch's log and availability history, used to detect new entries.
     fn history_lengths(&self) -> (usize, usize) {
-        let services = self.timeline.availability_of(self.timeline.current_branch());
-        (self.timeline.whole_log().len(), services.len())
+        let samples = self.timeline.availability_of(self.timeline.current_branch());
+        (self.timeline.whole_log().len(), samples.len())
     }
     /// Samples the world at the cursor and updates the derived state of its branch.
     pub(crate) fn refresh_derived_state(&mut self) {

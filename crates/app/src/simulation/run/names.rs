@@ -8,7 +8,7 @@ impl Run {
     /// The name of whatever runs in a container.
     pub fn name_of(&self, ix: ContainerIx) -> String {
         match self.servers.iter().position(|&server| server == ix) {
-            Some(place) => self.names[place].clone(),
+            Some(index) => self.names[index].clone(),
             None => self.world().spec().container(ix).map(|c| c.name.clone()).unwrap_or_default(),
         }
     }

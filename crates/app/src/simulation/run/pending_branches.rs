@@ -47,20 +47,20 @@ impl Run {
             return saved.to_vec();
         }
         let mut next = 1;
-        let mut count = |branch: BranchView| {
-            let own = next;
+        let mut assign_number = |branch: BranchView| {
+            let number = next;
             next += usize::from(!self.undone_branches.contains(&branch.id));
-            own
+            number
         };
-        self.timeline.branch_views().map(&mut count).collect()
+        self.timeline.branch_views().map(&mut assign_number).collect()
     }
     /// Registers the saved branches, and marks all but the current one as pending.
     pub(crate) fn set_pending_branches(&mut self, branches: &Branches) {
-        let here = self.all_branch_data.swap_remove(0);
+        let current_data = self.all_branch_data.swap_remove(0);
         self.timeline.add_stored_branches(branches);
         let blank = |_| BranchData::new(self.initial_spec(), ServerPlacement::new(Vec::new()));
         self.all_branch_data = self.timeline.branch_views().map(blank).collect();
-        *self.branch_data_mut() = here;
+        *self.branch_data_mut() = current_data;
         self.pending_branches.branches = branches.others().to_vec();
         self.refresh_derived_state();
     }
@@ -79,7 +79,7 @@ impl Run {
 
     /// Replays up to `events` events of a pending branch.
     pub(crate) fn catch_up(&mut self, events: u64) {
-        let Some(mut playing) = self.pending_branches.playing.take().or_else(|| self.begin_next())
+        let Some(mut pending) = self.pending_branches.playing.take().or_else(|| self.begin_next())
         else {
             return;
         };
@@ -88,29 +88,29 @@ impl Run {
         } else {
             events
         };
-        let done = self.user_action_count;
-        self.swap_branch_state(&mut playing);
-        let PendingReplay { actions, played, end, .. } = &mut *playing;
-        let there = self.replay_actions(actions, played, &mut events);
-        let there = there.map(|there| there && self.advance_towards(*end, &mut events));
-        if there == Ok(true) {
+        let user_actions = self.user_action_count;
+        self.swap_branch_state(&mut pending);
+        let PendingReplay { actions, played, end, .. } = &mut *pending;
+        let is_finished = self.replay_actions(actions, played, &mut events);
+        let is_finished = is_finished.map(|is_finished| is_finished && self.advance_towards(*end, &mut events));
+        if is_finished == Ok(true) {
             self.refresh_derived_state();
         }
-        self.swap_branch_state(&mut playing);
-        self.user_action_count = done;
+        self.swap_branch_state(&mut pending);
+        self.user_action_count = user_actions;
         self.refresh_derived_state();
-        match there {
-            Ok(false) => self.pending_branches.playing = Some(playing),
+        match is_finished {
+            Ok(false) => self.pending_branches.playing = Some(pending),
             // A branch recorded by another version may contain an action that is refused here. Keep it up to that
             // point.
-            Ok(true) | Err(_) => self.install_restored_branch(*playing),
+            Ok(true) | Err(_) => self.install_restored_branch(*pending),
         }
     }
-    fn install_restored_branch(&mut self, playing: PendingReplay) {
-        let branch_id = playing.replay.branch_id();
-        self.timeline.finish_branch_replay(playing.replay);
-        self.all_branch_data[branch_id.0] = playing.data;
-        for (client, place) in playing.places {
+    fn install_restored_branch(&mut self, pending: PendingReplay) {
+        let branch_id = pending.replay.branch_id();
+        self.timeline.finish_branch_replay(pending.replay);
+        self.all_branch_data[branch_id.0] = pending.data;
+        for (client, place) in pending.places {
             self.places.entry(client).or_insert(place);
         }
         self.pending_branches.branches.retain(|branch| branch.branch_id() != branch_id);
@@ -122,23 +122,23 @@ impl Run {
         };
         let wanted = self.pending_branches.requested.and_then(find);
         let mut next = wanted.or(self.pending_branches.branches.first())?;
-        while let Some(before) = find(next.base()) {
-            next = before;
+        while let Some(base_branch) = find(next.base()) {
+            next = base_branch;
         }
         let (replay, first) = self.timeline.start_branch_replay(next);
         let (actions, end) = self.timeline.remaining_actions(next);
-        let like = &self.all_branch_data[next.base().0];
+        let base_data = &self.all_branch_data[next.base().0];
         let data =
-            like.fork(self.timeline.world().spec(), like.placement.fork(replay.now()), first);
+            base_data.fork(self.timeline.world().spec(), base_data.placement.fork(replay.now()), first);
         let (places, ids) = (self.places.clone(), self.ids.clone());
         Some(Box::new(PendingReplay { replay, data, places, ids, actions, played: 0, end }))
     }
     /// Swaps the state of the branch being replayed with the current one. A second call swaps it back.
-    fn swap_branch_state(&mut self, playing: &mut PendingReplay) {
-        self.timeline.swap_cursor(&mut playing.replay);
-        std::mem::swap(&mut self.all_branch_data[playing.replay.branch_id().0], &mut playing.data);
-        std::mem::swap(&mut self.places, &mut playing.places);
-        std::mem::swap(&mut self.ids, &mut playing.ids);
+    fn swap_branch_state(&mut self, pending: &mut PendingReplay) {
+        self.timeline.swap_cursor(&mut pending.replay);
+        std::mem::swap(&mut self.all_branch_data[pending.replay.branch_id().0], &mut pending.data);
+        std::mem::swap(&mut self.places, &mut pending.places);
+        std::mem::swap(&mut self.ids, &mut pending.ids);
     }
 }
 

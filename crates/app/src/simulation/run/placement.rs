@@ -49,35 +49,35 @@ enum Role {
 }
 
 impl ServerPlacement {
-    /// Creates the placement for servers with the predicted roles `parts`.
+    /// Creates the placement for servers with these predicted roles.
     pub(crate) fn new(roles: Vec<FutureRole>) -> ServerPlacement {
-        let known = roles.iter().any(|part| matches!(part, FutureRole::Master { .. }));
-        let settled = if known { Settled::Always } else { Settled::No { served_since: None } };
-        let mut seats = ServerPlacement { shards: vec![Vec::new(); roles.len()], roles, settled };
-        seats.number_shards();
-        seats
+        let has_forecast = roles.iter().any(|role| matches!(role, FutureRole::Master { .. }));
+        let settled = if has_forecast { Settled::Always } else { Settled::No { served_since: None } };
+        let mut placement = ServerPlacement { shards: vec![Vec::new(); roles.len()], roles, settled };
+        placement.number_shards();
+        placement
     }
     /// The role that each server has, or will have once the cluster has formed.
     pub fn roles(&self) -> &[FutureRole] {
         &self.roles
     }
-    /// The shard number of the server at index `place` at a given time; `None` if it is in no shard.
-    pub fn shard(&self, place: usize, now: Time) -> Option<usize> {
-        let since = self.shards.get(place)?;
-        since[..since.partition_point(|(at, _)| *at <= now)].last().map(|&(_, shard)| shard)
+    /// The shard number of the server with this index at a given time; `None` if it is in no shard.
+    pub fn shard(&self, server_index: usize, now: Time) -> Option<usize> {
+        let history = self.shards.get(server_index)?;
+        history[..history.partition_point(|(at, _)| *at <= now)].last().map(|&(_, shard)| shard)
     }
     /// If a server has moved to another shard, the index of that shard's first member.
-    pub(crate) fn moved_to(&self, place: usize, now: Time) -> Option<usize> {
-        let shard = self.shard(place, now)?;
-        if self.shards[place].first() == Some(&(Time::default(), shard)) {
+    pub(crate) fn moved_to(&self, server_index: usize, now: Time) -> Option<usize> {
+        let shard = self.shard(server_index, now)?;
+        if self.shards[server_index].first() == Some(&(Time::default(), shard)) {
             return None;
         }
-        let since = |(other, shards): (usize, &Vec<(Time, usize)>)| {
-            let (at, _) = shards.iter().find(|(_, own)| *own == shard)?;
+        let join_order = |(other, shards): (usize, &Vec<(Time, usize)>)| {
+            let (at, _) = shards.iter().find(|(_, member_of)| *member_of == shard)?;
             Some((*at, !matches!(self.roles[other], FutureRole::Master { .. }), other))
         };
-        let (.., first) = self.shards.iter().enumerate().filter_map(since).min()?;
-        (first != place).then_some(first)
+        let (.., first) = self.shards.iter().enumerate().filter_map(join_order).min()?;
+        (first != server_index).then_some(first)
     }
     /// Whether the roles have been fixed, which requires a cluster.
     pub(crate) fn are_settled(&self) -> bool {
@@ -86,21 +86,21 @@ impl ServerPlacement {
 
     /// The placement of only the servers at these indexes. A replica that stayed in its shard inherits a missing
     /// master's role.
-    pub(super) fn subset(&self, places: &[usize], now: Time) -> ServerPlacement {
-        let role = |(index, &place): (usize, &usize)| {
-            let FutureRole::ReplicaOf(master) = self.roles[place] else { return self.roles[place] };
+    pub(super) fn subset(&self, indexes: &[usize], now: Time) -> ServerPlacement {
+        let role = |(index, &server_index): (usize, &usize)| {
+            let FutureRole::ReplicaOf(master) = self.roles[server_index] else { return self.roles[server_index] };
             let is_heir = |other: &usize| {
-                self.roles[*other] == self.roles[place] && self.moved_to(*other, now).is_none()
+                self.roles[*other] == self.roles[server_index] && self.moved_to(*other, now).is_none()
             };
-            match places.binary_search(&master).ok().or_else(|| places.iter().position(is_heir)) {
+            match indexes.binary_search(&master).ok().or_else(|| indexes.iter().position(is_heir)) {
                 Some(heir) if heir == index => self.roles[master],
                 Some(master) => FutureRole::ReplicaOf(master),
                 None => FutureRole::AddedLater,
             }
         };
         ServerPlacement {
-            roles: places.iter().enumerate().map(role).collect(),
-            shards: places.iter().map(|place| self.shards[*place].clone()).collect(),
+            roles: indexes.iter().enumerate().map(role).collect(),
+            shards: indexes.iter().map(|server_index| self.shards[*server_index].clone()).collect(),
             settled: self.settled,
         }
     }
@@ -112,11 +112,11 @@ impl ServerPlacement {
         {
             return ServerPlacement::new(vec![FutureRole::Unassigned; self.roles.len()]);
         }
-        let mut seats = self.clone();
-        for since in &mut seats.shards {
-            since.retain(|(at, _)| *at <= now);
+        let mut placement = self.clone();
+        for history in &mut placement.shards {
+            history.retain(|(at, _)| *at <= now);
         }
-        seats
+        placement
     }
     /// Updates the placement from the world: new servers, a newly formed cluster, and failovers.
     pub(crate) fn update(&mut self, world: &World, servers: &[ContainerIx]) {
@@ -147,30 +147,30 @@ impl ServerPlacement {
             return false;
         }
         let since = *served_since.get_or_insert(world.now());
-        let has_part = |node: &slotlab_engine::node::Node| {
+        let has_role = |node: &slotlab_engine::node::Node| {
             let me = node.cluster().me();
             me.is_replica() || !me.slots().is_empty()
         };
-        members().all(has_part) || since + WAIT_TIMEOUT <= world.now()
+        members().all(has_role) || since + WAIT_TIMEOUT <= world.now()
     }
 
     /// Shards are numbered in the order of their slots.
     fn number_shards(&mut self) {
-        let first = |(place, part): (usize, &FutureRole)| match part {
-            FutureRole::Master { first, .. } => Some((*first, place)),
+        let first = |(server_index, role): (usize, &FutureRole)| match role {
+            FutureRole::Master { first, .. } => Some((*first, server_index)),
             FutureRole::ReplicaOf(_) | FutureRole::Unassigned | FutureRole::AddedLater => None,
         };
         let mut masters: Vec<(u16, usize)> =
             self.roles.iter().enumerate().filter_map(first).collect();
         masters.arrange(Ord::cmp);
-        let number = |place| masters.iter().position(|&(_, master)| master == place);
-        for (place, part) in self.roles.iter().enumerate() {
-            let shard = match *part {
-                FutureRole::Master { .. } => number(place),
+        let number = |server_index| masters.iter().position(|&(_, master)| master == server_index);
+        for (server_index, role) in self.roles.iter().enumerate() {
+            let shard = match *role {
+                FutureRole::Master { .. } => number(server_index),
                 FutureRole::ReplicaOf(master) => number(master),
                 FutureRole::Unassigned | FutureRole::AddedLater => None,
             };
-            self.shards[place] = shard.map(|shard| (Time::default(), shard)).into_iter().collect();
+            self.shards[server_index] = shard.map(|shard| (Time::default(), shard)).into_iter().collect();
         }
     }
 
@@ -179,28 +179,28 @@ impl ServerPlacement {
         let roles = roles(world, servers);
         // A shard nearly always has one master, and then no masters need to be compared.
         let mut masters = vec![0_usize; self.next_shard()];
-        let is_master = |place: &usize| matches!(roles[*place], Role::Master(_));
-        let led = (0..roles.len()).filter(is_master).filter_map(|place| self.shard(place, now));
-        led.for_each(|shard| masters[shard] += 1);
-        for (place, role) in roles.iter().enumerate() {
-            let known = self.shard(place, now);
+        let is_master = |server_index: &usize| matches!(roles[*server_index], Role::Master(_));
+        let master_shards = (0..roles.len()).filter(is_master).filter_map(|server_index| self.shard(server_index, now));
+        master_shards.for_each(|shard| masters[shard] += 1);
+        for (server_index, role) in roles.iter().enumerate() {
+            let current_shard = self.shard(server_index, now);
             let shard = match role {
-                Role::None => known,
-                Role::ReplicaOf(master) => self.shard(*master, now).or(known),
-                Role::Master(slots) => match known {
-                    Some(shard) if masters[shard] == 1 => known,
+                Role::None => current_shard,
+                Role::ReplicaOf(master) => self.shard(*master, now).or(current_shard),
+                Role::Master(slots) => match current_shard {
+                    Some(shard) if masters[shard] == 1 => current_shard,
                     Some(shard)
-                        if !self.belongs_to_other_master(shard, place, slots, &roles, now) =>
+                        if !self.belongs_to_other_master(shard, server_index, slots, &roles, now) =>
                     {
-                        known
+                        current_shard
                     }
                     _ => Some(self.next_shard()),
                 },
             };
-            if let Some(shard) = shard.filter(|_| shard != known) {
-                let since = &mut self.shards[place];
-                let at = since.partition_point(|(at, _)| *at <= now);
-                since.insert(at, (now, shard));
+            if let Some(shard) = shard.filter(|_| shard != current_shard) {
+                let history = &mut self.shards[server_index];
+                let at = history.partition_point(|(at, _)| *at <= now);
+                history.insert(at, (now, shard));
             }
         }
     }
@@ -208,23 +208,23 @@ impl ServerPlacement {
     fn belongs_to_other_master(
         &self,
         shard: usize,
-        place: usize,
+        server_index: usize,
         slots: &SlotSet,
         roles: &[Role],
         now: Time,
     ) -> bool {
-        let since = |place: usize| {
-            let list = &self.shards[place];
+        let join_order = |server_index: usize| {
+            let list = &self.shards[server_index];
             let at = list[..list.partition_point(|(at, _)| *at <= now)].last().map(|(at, _)| *at);
-            (at, !matches!(self.roles[place], FutureRole::Master { .. }), place)
+            (at, !matches!(self.roles[server_index], FutureRole::Master { .. }), server_index)
         };
         roles.iter().enumerate().any(|(other, role)| match role {
-            Role::Master(theirs) => {
-                other != place
+            Role::Master(other_slots) => {
+                other != server_index
                     && self.shard(other, now) == Some(shard)
-                    && since(other) < since(place)
-                    && !theirs.ranges().iter().any(|(first, _)| slots.contains(*first))
-                    && !slots.ranges().iter().any(|(first, _)| theirs.contains(*first))
+                    && join_order(other) < join_order(server_index)
+                    && !other_slots.ranges().iter().any(|(first, _)| slots.contains(*first))
+                    && !slots.ranges().iter().any(|(first, _)| other_slots.contains(*first))
             }
             Role::None | Role::ReplicaOf(_) => false,
         })
@@ -235,14 +235,14 @@ impl ServerPlacement {
 }
 
 fn roles(world: &World, servers: &[ContainerIx]) -> Vec<Role> {
-    let id = |(place, &ix)| Some((world.node(ix)?.cluster().myself(), place));
-    let places: BTreeMap<NodeId, usize> = servers.iter().enumerate().rev().filter_map(id).gather();
+    let id = |(server_index, &ix)| Some((world.node(ix)?.cluster().myself(), server_index));
+    let indexes: BTreeMap<NodeId, usize> = servers.iter().enumerate().rev().filter_map(id).gather();
     let role = |&ix: &ContainerIx| {
         let Some(node) = world.node(ix) else { return Role::None };
         let me = node.cluster().me();
         if let Some(master) = me.master() {
-            let place = places.get(&node.cluster().peer(master).id());
-            return place.copied().map_or(Role::None, Role::ReplicaOf);
+            let server_index = indexes.get(&node.cluster().peer(master).id());
+            return server_index.copied().map_or(Role::None, Role::ReplicaOf);
         }
         if me.slots().is_empty() { Role::None } else { Role::Master(me.slots().clone()) }
     };

@@ -35,12 +35,12 @@ impl Run {
 
     /// The placement of the servers that are not removed.
     pub(crate) fn shown_placement(&self) -> &ServerPlacement {
-        self.removed.remaining.as_ref().map_or(&self.branch_data().placement, |(_, seats)| seats)
+        self.removed.remaining.as_ref().map_or(&self.branch_data().placement, |(_, shown)| shown)
     }
 
-    /// The name of the server at index `place` of `shown_servers`.
-    pub(crate) fn shown_name(&self, place: usize) -> &str {
-        let ix = self.shown_servers()[place];
+    /// The name of the server at this index of `shown_servers`.
+    pub(crate) fn shown_name(&self, index: usize) -> &str {
+        let ix = self.shown_servers()[index];
         &self.names[self.servers.partition_point(|other| *other < ix)]
     }
 
@@ -78,42 +78,42 @@ impl Run {
 
     #[inline(never)]
     fn update_removed(&mut self) {
-        let here = (self.timeline.current_branch(), self.log().len());
-        if self.removed.found_at.replace(here) != Some(here) {
+        let log_state = (self.timeline.current_branch(), self.log().len());
+        if self.removed.found_at.replace(log_state) != Some(log_state) {
             self.removed.servers = self.forgotten(&|ix| !self.world().is_up(ix));
         }
         self.removed.remaining = (!self.removed.servers.is_empty()).then(|| {
             let all = self.servers.iter().copied().enumerate();
-            let (places, servers): (Vec<_>, _) = all.filter(|it| !self.is_removed(it.1)).unzip();
-            (servers, self.branch_data().placement.subset(&places, self.world().now()))
+            let (indexes, servers): (Vec<_>, _) = all.filter(|it| !self.is_removed(it.1)).unzip();
+            (servers, self.branch_data().placement.subset(&indexes, self.world().now()))
         });
     }
 
     /// Those of the selected servers that a member has forgotten and no reachable master with slots knows.
     pub(crate) fn forgotten(
         &self,
-        selects: &dyn Fn(ContainerIx) -> bool,
+        is_selected: &dyn Fn(ContainerIx) -> bool,
     ) -> BTreeMap<ContainerIx, Time> {
         let (world, log) = (self.world(), self.log());
         let mut pairs = BTreeMap::new();
         for entry in until(self.index().membership(), log.len()).iter().map(|it| &log[*it]) {
-            let (EntrySource::Container(by), Some(fact)) = (entry.source, entry.server_event())
+            let (EntrySource::Container(observer), Some(event)) = (entry.source, entry.server_event())
             else {
                 continue;
             };
-            let (ServerEvent::Forgotten { peer } | ServerEvent::NodeJoined { peer }) = fact else {
+            let (ServerEvent::Forgotten { peer } | ServerEvent::NodeJoined { peer }) = event else {
                 continue;
             };
-            if let Some(ix) = world.container_of_any_id(*peer).filter(|it| selects(*it)) {
+            if let Some(ix) = world.container_of_any_id(*peer).filter(|it| is_selected(*it)) {
                 pairs.insert(
-                    (ix, by),
-                    matches!(fact, ServerEvent::Forgotten { .. }).then_some(entry.at),
+                    (ix, observer),
+                    matches!(event, ServerEvent::Forgotten { .. }).then_some(entry.at),
                 );
             }
         }
         let mut servers = BTreeMap::new();
-        for ((ix, by), at) in pairs {
-            if let Some(at) = at.filter(|_| !servers.contains_key(&ix) && is_member(world, by)) {
+        for ((ix, observer), at) in pairs {
+            if let Some(at) = at.filter(|_| !servers.contains_key(&ix) && is_member(world, observer)) {
                 servers.insert(ix, at);
             }
         }

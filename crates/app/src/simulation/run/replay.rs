@@ -60,21 +60,21 @@ impl Replay {
     pub fn play(&mut self) -> Result<Option<Box<Run>>, RecordingError> {
         let mut events = EVENTS_PER_BATCH;
         let Some(run) = &mut self.run else {
-            let parts = self.forecast.advance(&mut events);
-            let run = parts.map(|parts| Run::with_roles(self.origin.clone(), parts, Vec::new()));
+            let roles = self.forecast.advance(&mut events);
+            let run = roles.map(|roles| Run::with_roles(self.origin.clone(), roles, Vec::new()));
             self.run = run.map(Box::new);
             return Ok(None);
         };
         if MAX_ENTRIES < run.timeline().whole_log().len() {
             return Err(RecordingError::MemoryLimit);
         }
-        let all = run.replay_actions(&self.actions, &mut self.played, &mut events);
-        let all = all.map_err(|refusal| {
+        let are_actions_done = run.replay_actions(&self.actions, &mut self.played, &mut events);
+        let are_actions_done = are_actions_done.map_err(|refusal| {
             let container = self.actions[self.played - 1].1.container();
             let container = container.map(|ix| run.name_of(ix)).unwrap_or_default();
             RecordingError::Refused { nth: self.played, container, refusal }
         })?;
-        if !all || !run.advance_towards(self.end, &mut events) {
+        if !are_actions_done || !run.advance_towards(self.end, &mut events) {
             return Ok(None);
         }
         run.finish_replay();

@@ -1,17 +1,17 @@
-//! Computes beats: the narrated steps of failures and operations, each with its minimum time on screen.
+//! Computes the narration steps of failures and operations, each with its minimum time on screen.
 //!
-//! Each chapter of a story is one beat, except that only the first few votes of an election get their own, which keeps
-//! large elections watchable. Beats are sorted by time. `playback::auto_speed` decides when they are shown.
+//! Each chapter of a story is one step, except that only the first few votes of an election get their own, which keeps
+//! large elections watchable. Steps are sorted by time. `playback::auto_speed` decides when they are shown.
 
 use super::operations::Operations;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::story::{Chapter, ChapterKind, Fault, Stories, Story};
 
-/// How playback proceeds after a beat.
+/// How playback proceeds after a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Pace {
-    /// The packets sent at the beat decide what happens next, so they are shown in flight.
+    /// The packets sent at the step decide what happens next, so they are shown in flight.
     Packets,
     /// Nothing happens for a while.
     Waiting,
@@ -26,19 +26,19 @@ pub struct NarrationStep {
     pub pace: Pace,
     /// The minimum time on screen, in wall-clock microseconds.
     pub min_duration_us: u64,
-    /// Whether it is the first beat of its story.
+    /// Whether it is the first step of its story.
     pub is_first: bool,
     /// The index of the story, and that of the chapter within it.
     pub chapter_index: (usize, usize),
 }
 
-/// The number of votes or refusals in an election that get a beat. The remaining ones share the last.
+/// The number of votes or refusals in an election that get a step. The remaining ones share the last.
 const MAX_VOTE_STEPS: usize = 3;
 
 /// The minimum time on screen for a chapter of an operation, in wall-clock microseconds.
 const OPERATION_US: u64 = 1_500_000;
 
-/// The beats of all failures and operations.
+/// The steps of all failures and operations.
 pub(crate) fn narration_steps(stories: &Stories, operations: &Operations) -> Vec<NarrationStep> {
     let mut steps: Vec<NarrationStep> = Vec::new();
     let mut told: Vec<(usize, &Story)> = stories.visible().collect();
@@ -46,14 +46,14 @@ pub(crate) fn narration_steps(stories: &Stories, operations: &Operations) -> Vec
     // unreachable is only its consequence.
     told.arrange_by(|(_, story)| (story.began, story.fault != Fault::Unreachable));
     for (story, told) in told {
-        let mut answers = 0;
-        for (place, chapter) in told.chapters.iter().enumerate() {
+        let mut vote_count = 0;
+        for (index, chapter) in told.chapters.iter().enumerate() {
             match chapter.kind {
-                ChapterKind::Vote | ChapterKind::VoteDenied(_) => answers += 1,
-                _ => answers = 0,
+                ChapterKind::Vote | ChapterKind::VoteDenied(_) => vote_count += 1,
+                _ => vote_count = 0,
             }
-            if answers <= MAX_VOTE_STEPS {
-                steps.push(narration_step(chapter, (story, place)));
+            if vote_count <= MAX_VOTE_STEPS {
+                steps.push(narration_step(chapter, (story, index)));
             }
         }
     }
@@ -70,22 +70,22 @@ pub(crate) fn narration_steps(stories: &Stories, operations: &Operations) -> Vec
     steps
 }
 
-/// The delay after a beat at which its packets are shown in flight, in virtual microseconds.
+/// The delay after a step at which its packets are shown in flight, in virtual microseconds.
 const IN_FLIGHT_DELAY_US: u64 = 20;
 
-/// The cursor time for showing the beat at index `place`: slightly after it, if its packets should be in flight.
-pub(crate) fn cursor_for_step(steps: &[NarrationStep], place: usize) -> Time {
-    let step = steps[place];
-    let next = steps.get(place + 1).map_or(u64::MAX, |next| next.at.micros_since(step.at));
+/// The cursor time for showing the step at `index`: slightly after it, if its packets should be in flight.
+pub(crate) fn cursor_for_step(steps: &[NarrationStep], index: usize) -> Time {
+    let step = steps[index];
+    let next = steps.get(index + 1).map_or(u64::MAX, |next| next.at.micros_since(step.at));
     match step.pace {
         Pace::Packets => step.at.plus_micros(IN_FLIGHT_DELAY_US.min(next / 2)),
         Pace::Waiting => step.at,
     }
 }
 
-/// The cursor time for showing what happened at `at`: that of the beat at this time, if there is one.
+/// The cursor time for showing what happened at `at`: that of the step at this time, if there is one.
 pub(crate) fn cursor_for_time(steps: &[NarrationStep], at: Time) -> Time {
-    steps.iter().rposition(|step| step.at == at).map_or(at, |place| cursor_for_step(steps, place))
+    steps.iter().rposition(|step| step.at == at).map_or(at, |index| cursor_for_step(steps, index))
 }
 
 fn narration_step(chapter: &Chapter, chapter_index: (usize, usize)) -> NarrationStep {

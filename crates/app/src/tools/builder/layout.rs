@@ -193,13 +193,13 @@ impl ClusterLayout {
 
     /// The layout as address options. `moved` lists `port:host`, with hosts numbered from 1.
     pub(crate) fn to_pairs(&self) -> Vec<(&'static str, String)> {
-        let is_told = |(field, _): &(LayoutField, &str)| {
+        let is_written = |(field, _): &(LayoutField, &str)| {
             let is_optional = matches!(field, LayoutField::Zones | LayoutField::Timeout);
             !is_optional || self.get(*field) != ClusterLayout::default().get(*field)
         };
-        let told = FIELDS.into_iter().filter(is_told);
+        let written = FIELDS.into_iter().filter(is_written);
         let mut pairs: Vec<_> =
-            told.map(|(field, name)| (name, self.get(field).to_string())).collect();
+            written.map(|(field, name)| (name, self.get(field).to_string())).collect();
         pairs.extend(
             (self.server != Profile::default()).then(|| ("server", self.server.name().to_owned())),
         );
@@ -215,7 +215,7 @@ impl ClusterLayout {
     /// Reads what [`ClusterLayout::to_pairs`] writes. An invalid value keeps its default, and the first is reported.
     pub(super) fn from_pairs(pairs: &[(String, String)]) -> (ClusterLayout, Option<LayoutError>) {
         let value =
-            |name: &str| pairs.iter().find(|(own, _)| own == name).map(|(_, it)| it.as_str());
+            |name: &str| pairs.iter().find(|(key, _)| key == name).map(|(_, it)| it.as_str());
         // Start without replicas, so that up to 100 masters are accepted before `replicas` is read.
         let mut layout = ClusterLayout { replicas: 0, ..ClusterLayout::default() };
         let mut error = None;

@@ -93,8 +93,8 @@ impl Plan {
                 swaps.first.push(swap);
             }
         });
-        let place = |id: Option<NodeId>| ids.iter().position(|own| Some(*own) == id);
-        (placement.masters().map(place).collect(), swaps)
+        let index_of = |id: Option<NodeId>| ids.iter().position(|it| Some(*it) == id);
+        (placement.masters().map(index_of).collect(), swaps)
     }
 
     fn hosts(&self) -> Vec<&str> {
@@ -120,15 +120,15 @@ impl Plan {
 
     /// The change that concerns a node, or else the first one; None if the draft is final.
     pub(crate) fn change(&self, node: Option<usize>) -> Option<PairChange> {
-        let of = |master: usize| {
-            let is = Some(master);
-            let drafted = |it: &usize| self.nodes[*it].draft == is && self.nodes[*it].master != is;
+        let change_of = |master: usize| {
+            let this_master = Some(master);
+            let drafted = |it: &usize| self.nodes[*it].draft == this_master && self.nodes[*it].master != this_master;
             let drafted = node.into_iter().chain(0..self.nodes.len()).find(drafted)?;
-            let replica = self.nodes.iter().position(|it| it.master == is && it.draft != is)?;
+            let replica = self.nodes.iter().position(|it| it.master == this_master && it.draft != this_master)?;
             Some(PairChange { master, drafted, replica })
         };
         let concerned = node.map(|node| self.nodes[node].draft.unwrap_or(node));
-        concerned.into_iter().chain(self.masters()).find_map(of)
+        concerned.into_iter().chain(self.masters()).find_map(change_of)
     }
 
     /// The swap with this index, and the pairs before and after it.
@@ -164,10 +164,10 @@ impl Plan {
     /// The shortest part of the addresses that tells the nodes apart.
     pub(crate) fn names(&self) -> Vec<String> {
         let parts: [fn(&PlannedNode) -> String; 2] = [|it| it.port.clone(), |it| it.host.clone()];
-        let named =
+        let names_by =
             |part: fn(&PlannedNode) -> String| self.nodes.iter().map(part).collect::<Vec<_>>();
-        let differ =
+        let are_distinct =
             |names: &Vec<String>| (0..names.len()).all(|n| !names[..n].contains(&names[n]));
-        parts.into_iter().map(named).find(differ).unwrap_or_else(|| named(PlannedNode::address))
+        parts.into_iter().map(names_by).find(are_distinct).unwrap_or_else(|| names_by(PlannedNode::address))
     }
 }

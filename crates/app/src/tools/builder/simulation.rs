@@ -45,7 +45,7 @@ impl CreateOutput {
                 text: text[start..].to_owned(),
                 began: Some((entry.at, entry.source)),
             };
-        } else if self.began.is_some_and(|(_, who)| who == entry.source) {
+        } else if self.began.is_some_and(|(_, program)| program == entry.source) {
             self.text += &text;
         }
     }
@@ -86,11 +86,12 @@ pub(super) fn planned_at(spec: &Spec) -> Option<Time> {
 
 /// The output of the lab's own create job. If it has none, runs create on all its servers with `replicas` per master.
 pub(super) fn run_create(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput> {
-    let own = spec.is_fresh().then(|| until_plan(spec, seed));
-    own.and_then(|(output, world)| output.finish(world))
+    let own_job = spec.is_fresh().then(|| until_plan(spec, seed));
+    own_job.and_then(|(output, world)| output.finish(world))
         .or_else(|| create_anew(spec, seed, replicas))
 }
 
+/// Runs create on a copy of the spec whose servers all start empty, and whose other containers do nothing.
 fn create_anew(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput> {
     let mut spec = Spec { shared_nodes_conf: None, ..spec.clone() };
     for container in &mut spec.containers {

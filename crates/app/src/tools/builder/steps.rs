@@ -212,14 +212,14 @@ impl CreateSteps {
     }
 
     pub(super) fn next_swap(&mut self) {
-        let shown = self.transcript.plan.swaps.as_ref().map_or(0, |swaps| swaps.first.len());
-        self.swap = Some(self.swap.map_or(0, |swap| swap + 1)).filter(|swap| *swap < shown);
+        let swap_count = self.transcript.plan.swaps.as_ref().map_or(0, |swaps| swaps.first.len());
+        self.swap = Some(self.swap.map_or(0, |swap| swap + 1)).filter(|swap| *swap < swap_count);
     }
 
     /// Advances automatic playback by `elapsed` wall-clock microseconds.
     pub(super) fn advance(&mut self, elapsed: u64) {
-        self.playing = self.playing.map(|shown| shown + elapsed);
-        if self.playing.is_some_and(|shown| STEP_US <= shown) {
+        self.playing = self.playing.map(|shown_us| shown_us + elapsed);
+        if self.playing.is_some_and(|shown_us| STEP_US <= shown_us) {
             self.go_to_step(self.step as usize + 1);
             self.playing = self.playing.filter(|_| self.step != Step::Check);
         }

@@ -102,10 +102,10 @@ fn without_prefix(line: &str) -> &str {
     let line = line.trim_start_matches('\u{feff}').trim_end();
     let line =
         line.split_once('|').map_or(line, |(_, rest)| rest.strip_prefix(' ').unwrap_or(rest));
-    let known = CREATE_LINES.iter().filter_map(|(start, _)| line.find(start));
+    let known_starts = CREATE_LINES.iter().filter_map(|(start, _)| line.find(start));
     let headings = ["M: ", "S: "].into_iter().filter_map(|start| line.find(start));
     let headings = headings.filter(|at| node_heading(&line[*at..]).is_some());
-    &line[known.chain(headings).min().unwrap_or(0)..]
+    &line[known_starts.chain(headings).min().unwrap_or(0)..]
 }
 
 /// The step that prints a line, if the line's beginning identifies it.
@@ -152,13 +152,13 @@ impl Reader {
     }
 
     fn read(&mut self, text: &str) {
-        let known = step_of(text);
+        let marked_step = step_of(text);
         let heading = node_heading(text);
-        self.step = known.unwrap_or(self.step);
+        self.step = marked_step.unwrap_or(self.step);
         if let Some((id, address)) = heading {
             (self.step, self.current) =
                 (self.step.max(PLAN_STEP), Some(self.identified(id, address)));
-        } else if known.is_some() {
+        } else if marked_step.is_some() {
             self.current = None;
         }
         let is_failure = FAILURES.iter().any(|part| text.contains(part));
@@ -166,7 +166,7 @@ impl Reader {
             self.step == MEET_STEP && text.trim().trim_matches('.').split(' ').count() == 1;
         let is_detail = is_wait || DETAILS.iter().any(|part| text.contains(part));
         let step =
-            (known.is_some() || heading.is_some() || is_failure || is_detail).then_some(self.step);
+            (marked_step.is_some() || heading.is_some() || is_failure || is_detail).then_some(self.step);
         let nodes = if step.is_some() { self.take_values(text) } else { Vec::new() };
         self.transcript.lines.push(Line { text: text.to_owned(), step, nodes, is_failure });
     }

@@ -101,10 +101,10 @@ impl Driver for Run {
 
 impl WhatIf {
     /// With the options and the scripts that this browser has saved.
-    pub(crate) fn restore(kept: &BrowserState) -> WhatIf {
-        let stored = kept.local_storage.get(STORAGE_KEY);
+    pub(crate) fn restore(browser: &BrowserState) -> WhatIf {
+        let stored = browser.local_storage.get(STORAGE_KEY);
         let mut state = stored.map_or_else(WhatIf::default, |stored| WhatIf::of_stored(stored));
-        kept.local_storage.iter().for_each(|(key, text)| state.scripts.load(key, Some(text)));
+        browser.local_storage.iter().for_each(|(key, text)| state.scripts.load(key, Some(text)));
         state
     }
 
@@ -194,8 +194,8 @@ impl WhatIf {
 
     /// Updates the analysis after every message. `run` is `None` while another topic is open.
     pub(crate) fn sync(&mut self, run: Option<&Run>, files: &Files) {
-        let open_on = run.map(Run::instance_id);
-        if std::mem::replace(&mut self.open_run, open_on) != open_on {
+        let run_id = run.map(Run::instance_id);
+        if std::mem::replace(&mut self.open_run, run_id) != run_id {
             self.refresh();
             run.into_iter().for_each(|run| self.adopt_client(run));
         }
@@ -223,19 +223,19 @@ impl WhatIf {
         let (cluster, tool) = (capture(run), self.options.tool());
         // A rehearsal takes long, so its results stay, marked as out of date, while its script is edited.
         let follows_options = std::mem::take(&mut self.should_refresh) && tool != Tool::Rehearse;
-        let stays = |task: &Task| {
+        let is_current = |task: &Task| {
             if follows_options {
                 task.is_for(&cluster, &self.options)
             } else {
                 task.is_for_cluster(&cluster)
             }
         };
-        if self.task().is_some_and(stays) {
+        if self.task().is_some_and(is_current) {
             return;
         }
         // The other tools wait until the user has chosen a goal or a script.
-        let starts = matches!(tool, Tool::Report | Tool::Compare);
-        let mut task = starts.then(|| Task::new(run, &self.options, "", files));
+        let starts_itself = matches!(tool, Tool::Report | Tool::Compare);
+        let mut task = starts_itself.then(|| Task::new(run, &self.options, "", files));
         if let Some(task) = task
             .as_mut()
             .filter(|it| it.analysis.as_ref().is_ok_and(|it| MAX_AUTO_START < it.get().estimate()))

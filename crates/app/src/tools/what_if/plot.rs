@@ -180,9 +180,9 @@ impl Plot {
                     format!("M{:.1} {:.1}v4", x(Some(tick)), self.size.1 - 16.0),
                 ));
             }
-            let beyond =
+            let no_value_label =
                 values().any(|value| value.is_none()).then(|| measure.describe(lang, None));
-            self.shapes.extend(beyond.map(|beyond| text_at("end bad", width, self.size.1, beyond)));
+            self.shapes.extend(no_value_label.map(|no_value_label| text_at("end bad", width, self.size.1, no_value_label)));
         }
         self.size.1 += MARGIN;
     }
@@ -216,14 +216,14 @@ impl Plot {
             };
             stacks.entry(x as u64).or_default().push(run);
         }
-        let rise = |count: usize| (PITCH * count.saturating_sub(1) as f64).min(MAX_STACK);
-        self.size.1 += 2.0 * PITCH + rise(stacks.values().map(Vec::len).max().unwrap_or(0));
+        let stack_height = |count: usize| (PITCH * count.saturating_sub(1) as f64).min(MAX_STACK);
+        self.size.1 += 2.0 * PITCH + stack_height(stacks.values().map(Vec::len).max().unwrap_or(0));
         for (x, stack) in stacks {
             for (nth, &(seed, result)) in stack.iter().enumerate() {
                 let y = self.size.1
                     - RADIUS
                     - 2.0
-                    - rise(stack.len()) * nth as f64 / (stack.len() - 1).max(1) as f64;
+                    - stack_height(stack.len()) * nth as f64 / (stack.len() - 1).max(1) as f64;
                 let args = [
                     ("value", value(lang, comparison, row).into()),
                     ("seed", seed.into()),

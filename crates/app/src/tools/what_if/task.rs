@@ -65,7 +65,7 @@ impl Task {
     }
 
     pub(super) fn is_for_script(&self, script: &str, files: &Files) -> bool {
-        self.script.as_ref().is_none_or(|own| own.0 == script && own.1 == *files)
+        self.script.as_ref().is_none_or(|used| used.0 == script && used.1 == *files)
     }
 
     /// Whether there was no cluster to analyse, or its state allowed no verdict.

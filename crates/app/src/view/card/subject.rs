@@ -81,7 +81,7 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
     let request = session.navigation.requests.drawn(run).filter(|it| is_typed(it));
     let remedy =
         session.controls.card.applied_remedy.as_ref().filter(|it| it.0 <= run.world().now());
-    let moved = until(run.index().replica_moves(), run.log().len())
+    let replica_move = until(run.index().replica_moves(), run.log().len())
         .last()
         .filter(|it| run.zero() < run.log()[**it].at);
     let mut all = Vec::from_iter(request.map(|it| ended(Subject::Request, it.started_at)));
@@ -92,7 +92,7 @@ pub(crate) fn ranked(session: &Session, run: &Run) -> Vec<Candidate> {
         remedy.map(|it| ended(Subject::Remedy, operations.map(|it| it.at).fold(it.0, Time::max))),
     );
     all.extend(stories);
-    all.extend(moved.map(|it| ended(Subject::ReplicaMove(*it), run.log()[*it].at)));
+    all.extend(replica_move.map(|it| ended(Subject::ReplicaMove(*it), run.log()[*it].at)));
     all.extend(removal(run));
     all.extend(workloads(run));
     all.extend(partition(run));
@@ -140,7 +140,7 @@ pub(crate) fn promotion_in_caption(session: &Session) -> Option<(ContainerIx, Ti
     Some((by, at))
 }
 
-/// The beats (narrated events) shown so far. At the speed Auto, beats of the same instant are shown one by one.
+/// The narration steps shown so far. At the speed Auto, steps of the same instant are shown one by one.
 fn shown_steps<'a>(run: &'a Run, auto_speed: &AutoSpeed) -> &'a [NarrationStep] {
     let steps = run.narration_steps();
     let begins_failure =

@@ -34,8 +34,8 @@ pub(super) fn line_of(words: &[String]) -> Option<String> {
         // The client has split and unquoted these already, so they are taken literally.
         [_, rest @ ..] if ["docker", "docker-compose", "redis-cli"].contains(&first.as_str()) => {
             let word = |(at, word): (usize, &String)| {
-                let joins = OPERATORS.contains(&word.as_str()) && is_command(&rest[at + 1..]);
-                if joins { word.clone() } else { for_shell(word) }
+                let is_operator = OPERATORS.contains(&word.as_str()) && is_command(&rest[at + 1..]);
+                if is_operator { word.clone() } else { for_shell(word) }
             };
             Some(
                 std::iter::once(first)
@@ -88,18 +88,18 @@ pub(super) fn run(simulation: &mut Simulation, line: &str, from: ClientId) -> Co
     }
     // Drop the final newline after the names that commands such as `docker kill` print, so that a client can compare
     // them.
-    let trims = changes_containers && call.is_some_and(|call| call.tool == DockerTool::Docker);
-    simulation.run_for_client(from, &Action::script_job(Place::Host, line), trims)
+    let trims_newline = changes_containers && call.is_some_and(|call| call.tool == DockerTool::Docker);
+    simulation.run_for_client(from, &Action::script_job(Place::Host, line), trims_newline)
 }
 
 /// Applies a Docker command without waiting, since time is paused. The reply names the affected containers.
 fn apply_immediately(simulation: &mut Simulation, line: &str) -> Option<Reply> {
     let words = slotlab_client_tools::shell::literal_command(line)?;
-    let ConsoleCommand::Lifecycle(errand) = of_words(&words, simulation.world.spec(), Place::Host)
+    let ConsoleCommand::Lifecycle(lifecycle) = of_words(&words, simulation.world.spec(), Place::Host)
     else {
         return None;
     };
-    let (plan, actions) = plan(&simulation.world, &errand);
+    let (plan, actions) = plan(&simulation.world, &lifecycle);
     if let Some(refusal) = actions.iter().find_map(|action| simulation.apply_action(action).err()) {
         return Some(error(&refusal.to_string()));
     }
@@ -137,15 +137,15 @@ pub(super) fn interrupt(simulation: &mut Simulation) -> Reply {
 
 impl Simulation {
     /// Starts a program or types to one; `from` is answered when it has ended or asks a question.
-    fn run_for_client(&mut self, from: ClientId, action: &Action, trims: bool) -> CommandReply {
+    fn run_for_client(&mut self, from: ClientId, action: &Action, trims_newline: bool) -> CommandReply {
         self.collector.programs.before_start();
-        let done = self.apply_action(action);
-        let program = match (action, &done) {
+        let result = self.apply_action(action);
+        let program = match (action, &result) {
             (_, Err(_)) => None,
             (Action::Type { client, .. }, Ok(_)) => Some(*client),
-            (_, Ok(done)) => done.client,
+            (_, Ok(result)) => result.client,
         };
-        self.collector.programs.after_start(from, program, trims);
-        done.err().map(|refusal| error(&refusal.to_string()))
+        self.collector.programs.after_start(from, program, trims_newline);
+        result.err().map(|refusal| error(&refusal.to_string()))
     }
 }

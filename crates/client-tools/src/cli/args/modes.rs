@@ -45,15 +45,15 @@ impl Modes {
 
     /// Parses an option if it belongs here. Returns the number of arguments consumed, or 0 for any other option.
     pub(super) fn take(&mut self, name: &str, value: Option<&String>) -> Result<usize, EarlyExit> {
-        let among = |list: &str| list.split(' ').any(|it| it == name);
+        let is_among = |list: &str| list.split(' ').any(|it| it == name);
         match (name, value) {
             ("--scan", _) => self.scan = true,
             ("--pipe", _) => self.pipe = true,
             ("-x", _) => self.stdin_last = true,
-            _ if among(UNSIMULATED_FLAGS) || value.is_some() && among(UNSIMULATED_WITH_VALUE) => {
+            _ if is_among(UNSIMULATED_FLAGS) || value.is_some() && is_among(UNSIMULATED_WITH_VALUE) => {
                 return Err(EarlyExit::not_simulated(name));
             }
-            _ if among(NEWER_OPTIONS) => {
+            _ if is_among(NEWER_OPTIONS) => {
                 return Err(EarlyExit::not_simulated(&format!(
                     "{name} (newer than redis-cli 7.0.15)"
                 )));

@@ -14,9 +14,9 @@ const WAIT_TIMEOUT: u32 = 500;
 
 impl ClusterClient {
     /// Begins a call. The previous one must have its result.
-    pub(crate) fn call(&mut self, now: Time, command: Argv, slot: Slot, wait: u32) -> CallId {
+    pub(crate) fn call(&mut self, now: Time, command: Argv, slot: Slot, wait_replicas: u32) -> CallId {
         self.current = Some(CallId(self.next_call));
-        self.begin_call(now, command, slot, wait, CallMode::Blocking)
+        self.begin_call(now, command, slot, wait_replicas, CallMode::Blocking)
     }
 
     pub(super) fn begin_call(
@@ -59,7 +59,7 @@ impl ClusterClient {
     pub(super) fn proceed(&mut self, id: CallId, next: NextAttempt) {
         let Some(&Call { slot, mode, .. }) = self.calls.get(&id) else { return };
         let is_asking = matches!(next, NextAttempt::Asking(_));
-        let named = match next {
+        let target = match next {
             NextAttempt::Fail(error) => return self.fail(id, error),
             NextAttempt::Node(node) | NextAttempt::Asking(node) => Some(node),
             NextAttempt::RandomMaster => None,
@@ -71,12 +71,12 @@ impl ClusterClient {
                 node => node,
             },
         };
-        let usable = named.clone().filter(|node| !self.is_avoided(node));
+        let usable = target.clone().filter(|node| !self.is_avoided(node));
         let is_guess = usable.is_none();
         let node = usable.unwrap_or_else(|| self.any_node());
         let Some(call) = self.calls.get_mut(&id) else { return };
-        if let Some(named) = named.filter(|_| call.node.is_none()) {
-            self.effects.push(ClientEffect::Routed(id, named));
+        if let Some(target) = target.filter(|_| call.node.is_none()) {
+            self.effects.push(ClientEffect::Routed(id, target));
         }
         (call.node, call.is_guess, call.is_asking) = (Some(node.clone()), is_guess, is_asking);
         let link = self.link_to(&node);
@@ -91,6 +91,7 @@ impl ClusterClient {
         }
     }
 
+    /// The slot's master in the cached map. Without a slot map, the connected node or the current seed.
     fn look_up(&mut self, slot: Slot) -> Option<NodeAddress> {
         if !self.policy.has_slot_map() {
             return self.pool.keys().next().or(self.seeds.get(self.seed_index)).cloned();
@@ -154,11 +155,11 @@ impl ClusterClient {
         self.send(link, wait, SendPurpose::Auxiliary, Waiter::Wait(id, reply));
     }
 
-    pub(super) fn on_wait_reply(&mut self, id: CallId, written: Reply, reply: &Reply) {
+    pub(super) fn on_wait_reply(&mut self, id: CallId, write_reply: Reply, reply: &Reply) {
         let Some(call) = self.calls.get(&id) else { return };
         match (reply, reply.as_error()) {
             (Reply::Int(count), _) if i64::from(call.wait_replicas) <= *count => {
-                self.succeed(id, written)
+                self.succeed(id, write_reply)
             }
             (_, Some(error)) => self.fail(id, self.describe(id, &Failure::Reply(error.into()))),
             (_, None) => {

@@ -53,8 +53,8 @@ impl ClusterClient {
         let Some(link) = self.links.get_mut(&id) else { return };
         (link.phase, link.dialed_at) = (Phase::Connecting, self.now);
         self.effects.push(ClientEffect::Connect(id, link.address.clone()));
-        let own = self.policy.discovery.timeout.filter(|_| link.is_dedicated);
-        let timeout = min_timeout(own, self.policy.timeouts.connect.or(self.policy.timeouts.read));
+        let discovery_timeout = self.policy.discovery.timeout.filter(|_| link.is_dedicated);
+        let timeout = min_timeout(discovery_timeout, self.policy.timeouts.connect.or(self.policy.timeouts.read));
         self.set_link_timer(id, timeout.map(|it| (it, Timer::Abort(id, Failure::ConnectTimeout))));
     }
 
@@ -153,7 +153,7 @@ impl ClusterClient {
         match waiter {
             Some(Waiter::Call(call)) => self.on_call_reply(id, call, reply),
             Some(Waiter::Asking(call)) => self.send_call(id, call),
-            Some(Waiter::Wait(call, written)) => self.on_wait_reply(call, written, &reply),
+            Some(Waiter::Wait(call, write_reply)) => self.on_wait_reply(call, write_reply, &reply),
             Some(Waiter::Refresh) => self.on_source_reply(id, &reply),
             Some(Waiter::Handshake) => match reply.as_error().filter(|it| refuses_client(it)) {
                 Some(error) if self.policy.connections.has_handshake => {

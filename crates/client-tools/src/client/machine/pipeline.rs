@@ -67,7 +67,7 @@ impl FailureCause {
 }
 
 impl ClusterClient {
-    /// Begins a call on the key in `command[1]`. Its end appears in `ended`.
+    /// Begins a call on the key in `command[1]`. Its end appears in `ended_calls`.
     pub(crate) fn pipeline(&mut self, now: Time, command: Argv, may_use_replica: bool) -> CallId {
         let mode = if may_use_replica { CallMode::ReplicaRead } else { CallMode::Pipelined };
         let slot = Slot::of(&command[1]);

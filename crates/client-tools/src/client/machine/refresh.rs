@@ -120,8 +120,8 @@ impl ClusterClient {
     fn start_load(&mut self, first: Option<NodeAddress>) {
         if self.refresh.running.is_none() {
             let mut seen = BTreeSet::new();
-            let all = first.into_iter().chain(self.candidates());
-            let mut remaining: Vec<_> = all.filter(|it| seen.insert(it.clone())).collect();
+            let nodes = first.into_iter().chain(self.candidates());
+            let mut remaining: Vec<_> = nodes.filter(|it| seen.insert(it.clone())).collect();
             remaining.reverse();
             self.refresh.running = Some(Load { remaining, ..Load::default() });
             self.advance_load();
@@ -174,8 +174,8 @@ impl ClusterClient {
         if load.best.as_ref().is_some_and(is_usable) || load.remaining.is_empty() {
             return self.finish_load();
         }
-        let kept = if order == DiscoveryOrder::All { 0 } else { load.remaining.len() - 1 };
-        for node in load.remaining.split_off(kept).into_iter().rev() {
+        let split_at = if order == DiscoveryOrder::All { 0 } else { load.remaining.len() - 1 };
+        for node in load.remaining.split_off(split_at).into_iter().rev() {
             let link = if order == DiscoveryOrder::Rotating {
                 self.link_to(&node)
             } else {

@@ -12,13 +12,13 @@ impl ClusterClient {
     #[inline(never)]
     pub(super) fn on_failure(&mut self, id: CallId, failure: &Failure) {
         let Some((mut reaction, redirection)) = self.classify(id, failure) else { return };
-        let (budget, messages) = (self.policy.retry_limits, self.policy.messages);
+        let (limits, messages) = (self.policy.retry_limits, self.policy.messages);
         let Some(call) = self.calls.get_mut(&id) else { return };
         call.cause = Some(FailureCause::of(failure, &call.stage));
-        let nth = reaction.limit.and_then(|limit| call.count_attempt(limit, &budget));
-        let error = match (reaction.limit, nth) {
+        let attempt = reaction.limit.and_then(|limit| call.count_attempt(limit, &limits));
+        let error = match (reaction.limit, attempt) {
             (None, _) => Some("{last}"),
-            _ if call.time_left(&budget, self.now) == Some(Millis(0)) => Some(messages.deadline),
+            _ if call.time_left(&limits, self.now) == Some(Millis(0)) => Some(messages.deadline),
             (Some(Limit::Retries), None) => Some(messages.no_retries),
             (Some(Limit::Redirects), None) => Some(messages.no_redirects),
             (Some(_), Some(_)) => None,
@@ -26,7 +26,7 @@ impl ClusterClient {
         let last = || messages.describe(failure, call.node.as_ref());
         let error = error.map(|template| template.replace("{last}", &last()));
         if let Some(error) = &error {
-            if reaction.limit.is_some() && !budget.last_try_updates_map {
+            if reaction.limit.is_some() && !limits.last_try_updates_map {
                 return self.fail(id, error.clone());
             }
             // No retry follows, so skip a backoff. A fixed pause is kept because it belongs to the reload.
@@ -34,8 +34,8 @@ impl ClusterClient {
                 reaction.delay = Delay::Fixed(0);
             }
         }
-        let share = call.max_backoff(&budget, self.now);
-        let pause = reaction.delay.sample(nth.unwrap_or(1), share, &mut self.rng);
+        let max_pause = call.max_backoff(&limits, self.now);
+        let pause = reaction.delay.sample(attempt.unwrap_or(1), max_pause, &mut self.rng);
         let (slot, node) = (call.slot, call.node.clone().filter(|_| !call.is_guess));
         match &redirection {
             Some(next @ (NextAttempt::Node(target) | NextAttempt::Asking(target))) => {
@@ -48,7 +48,7 @@ impl ClusterClient {
         }
         let next =
             error.map(NextAttempt::Fail).or(redirection).unwrap_or(match (reaction.target, node) {
-                (Target::SameOnce, Some(node)) if nth == Some(1) => NextAttempt::Node(node),
+                (Target::SameOnce, Some(node)) if attempt == Some(1) => NextAttempt::Node(node),
                 (Target::SameOnce | Target::Mapped, _) => NextAttempt::Mapped,
                 (Target::RandomMaster, _) => NextAttempt::RandomMaster,
             });
@@ -151,24 +151,25 @@ impl ClusterClient {
 
 impl Call {
     /// Counts another try against a limit, and returns its number. `None` if none is left.
-    fn count_attempt(&mut self, limit: Limit, budget: &RetryLimits) -> Option<u32> {
+    fn count_attempt(&mut self, limit: Limit, limits: &RetryLimits) -> Option<u32> {
         let (used, allowed) = match limit {
-            Limit::Redirects => (&mut self.counts.redirects, budget.redirects),
+            Limit::Redirects => (&mut self.counts.redirects, limits.redirects),
             Limit::Retries => {
                 self.counts.redirects = 0;
-                (&mut self.counts.retries, budget.retries)
+                (&mut self.counts.retries, limits.retries)
             }
         };
         *used += 1;
         (*used <= allowed).then_some(*used)
     }
 
-    fn time_left(&self, budget: &RetryLimits, now: Time) -> Option<Millis> {
-        Some((self.started_at + budget.deadline?).since(now))
+    fn time_left(&self, limits: &RetryLimits, now: Time) -> Option<Millis> {
+        Some((self.started_at + limits.deadline?).since(now))
     }
 
-    fn max_backoff(&self, budget: &RetryLimits, now: Time) -> Millis {
-        let tries_left = u64::from(budget.retries.saturating_sub(self.counts.retries)) + 1;
-        Millis(self.time_left(budget, now).unwrap_or_default().0 / tries_left.pow(2))
+    /// The time until the deadline divided by the square of the tries left. Zero without a deadline.
+    fn max_backoff(&self, limits: &RetryLimits, now: Time) -> Millis {
+        let tries_left = u64::from(limits.retries.saturating_sub(self.counts.retries)) + 1;
+        Millis(self.time_left(limits, now).unwrap_or_default().0 / tries_left.pow(2))
     }
 }

@@ -29,9 +29,9 @@ impl Version {
     pub(super) fn nearest(&self, presets: &[&'static Preset]) -> Option<&'static Preset> {
         let wanted = self.series();
         let ranked = presets.iter().filter_map(|preset| {
-            let own = Version::of(preset)?.series();
-            let rank = (own.0 == wanted.0, (own <= wanted).then_some(own), Reverse(own));
-            (own.0.abs_diff(wanted.0) <= MAX_MAJOR_DISTANCE).then_some((rank, *preset))
+            let measured = Version::of(preset)?.series();
+            let rank = (measured.0 == wanted.0, (measured <= wanted).then_some(measured), Reverse(measured));
+            (measured.0.abs_diff(wanted.0) <= MAX_MAJOR_DISTANCE).then_some((rank, *preset))
         });
         ranked.max_by_key(|(rank, _)| *rank).map(|(_, preset)| preset)
     }

@@ -80,9 +80,9 @@ fn seed_list(constructor: &str, seeds: &[SeedAddress<'_>]) -> String {
     format!("var seeds = List.of({})", nodes.collect::<Vec<_>>().join(","))
 }
 
-fn builder(variable: &str, class: &str, calls: &[String]) -> String {
+fn builder(variable: &str, class_name: &str, calls: &[String]) -> String {
     format!(
-        "var {variable} = {class}.builder()\n{}      .build()",
+        "var {variable} = {class_name}.builder()\n{}      .build()",
         wrap_each("      .", calls, "\n")
     )
 }

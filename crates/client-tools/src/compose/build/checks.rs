@@ -28,7 +28,7 @@ struct ServerContainer<'a> {
 /// Checks each server by itself and against the others.
 pub(super) fn check(
     planned: &[PlannedContainer],
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
     let servers: Vec<ServerContainer> = planned
@@ -38,34 +38,34 @@ pub(super) fn check(
             Some(ServerContainer { ix, container, built: container.server.as_ref()? })
         })
         .collect();
-    shared_namespaces(planned, spaces, &servers, diagnostics);
-    check_port_conflicts(spaces, &servers, diagnostics);
-    check_host_port_conflicts(planned, spaces, diagnostics);
+    shared_namespaces(planned, namespaces, &servers, diagnostics);
+    check_port_conflicts(namespaces, &servers, diagnostics);
+    check_host_port_conflicts(planned, namespaces, diagnostics);
     for server in &servers {
-        check_config(server, &servers, spaces, diagnostics);
-        check_bind(server, spaces, diagnostics);
-        check_published_ports(server, &servers, spaces, diagnostics);
+        check_config(server, &servers, namespaces, diagnostics);
+        check_bind(server, namespaces, diagnostics);
+        check_published_ports(server, &servers, namespaces, diagnostics);
     }
     check_shared_resources(&servers, diagnostics);
-    ports_unused(planned, spaces, &servers, diagnostics);
+    ports_unused(planned, namespaces, &servers, diagnostics);
 }
 
 /// Reports servers that share one container's network namespace. They all lose their network when it stops.
 fn shared_namespaces(
     planned: &[PlannedContainer],
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     servers: &[ServerContainer],
     diagnostics: &mut Diagnostics,
 ) {
-    for (number, namespace) in spaces.list.iter().enumerate() {
+    for (namespace_ix, namespace) in namespaces.list.iter().enumerate() {
         let Some(owner) = namespace.owner.map(|ix| &planned[usize::from(ix.0)]) else { continue };
-        let inside =
-            servers.iter().filter(|s| usize::from(spaces.by_container[s.ix].0) == number).count();
+        let server_count =
+            servers.iter().filter(|s| usize::from(namespaces.by_container[s.ix].0) == namespace_ix).count();
         // One of several containers that only hold an address is a deliberate stand-in for a host.
         let is_server =
             servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
-        if 1 < inside && (is_server || inside == servers.len()) {
-            let args = [("container", owner.name.clone()), ("count", inside.to_string())];
+        if 1 < server_count && (is_server || server_count == servers.len()) {
+            let args = [("container", owner.name.clone()), ("count", server_count.to_string())];
             diagnostics.add(&owner.service.at, DiagnosticCode::SharedNamespace, args);
         }
     }
@@ -73,7 +73,7 @@ fn shared_namespaces(
 
 /// Reports two servers that listen on the same port in one namespace.
 fn check_port_conflicts(
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     servers: &[ServerContainer],
     diagnostics: &mut Diagnostics,
 ) {
@@ -82,7 +82,7 @@ fn check_port_conflicts(
         let config = &built.server.config;
         let bus = config.cluster_enabled.then(|| config.bus_port());
         for port in std::iter::once(config.port).chain(bus).filter(|_| config.port != 0) {
-            let key = (spaces.by_container[*ix].0, port, config.bind.clone());
+            let key = (namespaces.by_container[*ix].0, port, config.bind.clone());
             if let Some(first) = taken.insert(key, &container.name) {
                 let args = [("port", port.to_string()), ("first", first.to_owned())];
                 diagnostics.add(built.place("port"), DiagnosticCode::PortTwice, args);
@@ -94,15 +94,15 @@ fn check_port_conflicts(
 /// Reports a host port that is published twice. Docker forwards it to only one container.
 fn check_host_port_conflicts(
     planned: &[PlannedContainer],
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
     let mut taken: BTreeMap<(u16, Ipv4Addr), &PublishedPort> = BTreeMap::new();
     for (ix, it) in planned.iter().enumerate() {
-        if spaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
+        if namespaces.of(ix).owner.map(|owner| usize::from(owner.0)) != Some(ix) {
             continue;
         }
-        let ports = it.service.ports.iter().zip(&spaces.of(ix).published);
+        let ports = it.service.ports.iter().zip(&namespaces.of(ix).published);
         for (port, publish) in ports.filter(|(port, _)| port.publish.host_port != 0) {
             let key = (publish.host_port, publish.host_ip);
             if let Some(first) = taken.insert(key, port) {
@@ -117,22 +117,22 @@ fn check_host_port_conflicts(
 /// Reports a published port that no server in the container listens on.
 fn ports_unused(
     planned: &[PlannedContainer],
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     servers: &[ServerContainer],
     diagnostics: &mut Diagnostics,
 ) {
     for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.parent_container.is_none()) {
-        let here =
-            |server: &&ServerContainer| spaces.by_container[server.ix] == spaces.by_container[ix];
-        let known = servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
+        let shares_namespace =
+            |server: &&ServerContainer| namespaces.by_container[server.ix] == namespaces.by_container[ix];
+        let has_known_server = servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
             && !it.has_unknown_program;
-        for port in it.service.ports.iter().filter(|_| known && spaces.has_own_network[ix]) {
+        for port in it.service.ports.iter().filter(|_| has_known_server && namespaces.has_own_network[ix]) {
             let number = port.publish.container_port;
             let listens = |server: &ServerContainer| {
                 let config = &server.built.server.config;
                 [config.port, config.bus_port()].contains(&number)
             };
-            if !servers.iter().filter(here).any(listens) {
+            if !servers.iter().filter(shares_namespace).any(listens) {
                 let args = [("port", number.to_string()), ("service", it.service.name.clone())];
                 diagnostics.add(&port.at, DiagnosticCode::PortUnused, args);
             }
@@ -144,7 +144,7 @@ fn ports_unused(
 fn check_config(
     server: &ServerContainer,
     servers: &[ServerContainer],
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
     let ServerContainer { ix, container, built } = server;
@@ -177,13 +177,13 @@ fn check_config(
     if config.requirepass.is_some() && config.masterauth.is_none() {
         diagnostics.add(built.place("requirepass"), DiagnosticCode::MasterauthMissing, []);
     }
-    let others =
-        servers.iter().any(|other| spaces.by_container[other.ix] != spaces.by_container[*ix]);
-    if others && !config.bind.is_empty() && config.bind.iter().all(IpAddr::is_loopback) {
+    let has_other_namespaces =
+        servers.iter().any(|other| namespaces.by_container[other.ix] != namespaces.by_container[*ix]);
+    if has_other_namespaces && !config.bind.is_empty() && config.bind.iter().all(IpAddr::is_loopback) {
         let address = [("address", config.bind[0].to_string())];
         diagnostics.add(built.place("bind"), DiagnosticCode::BindLoopback, address);
     }
-    if let Some(ip) = config.announce_ip.as_ref().filter(|ip| others && is_loopback(ip)) {
+    if let Some(ip) = config.announce_ip.as_ref().filter(|ip| has_other_namespaces && is_loopback(ip)) {
         let address = [("address", ip.to_string())];
         diagnostics.add_once(
             built.place("cluster-announce-ip"),
@@ -191,26 +191,26 @@ fn check_config(
             address,
         );
     }
-    let set = built.loaded.place("protected-mode");
-    if let Some(at) = set.filter(|_| others && config.users()[0].nopass) {
-        let on = config.get("protected-mode").is_some_and(|text| text == "yes");
-        if on && config.bind.is_empty() {
+    let protected_at = built.loaded.place("protected-mode");
+    if let Some(at) = protected_at.filter(|_| has_other_namespaces && config.users()[0].nopass) {
+        let is_protected = config.get("protected-mode").is_some_and(|text| text == "yes");
+        if is_protected && config.bind.is_empty() {
             diagnostics.add(at, DiagnosticCode::ProtectedMode, []);
         }
     }
 }
 
 /// Reports a `bind` address that the container does not have. One that begins with `-` is optional.
-fn check_bind(server: &ServerContainer, spaces: &Namespaces, diagnostics: &mut Diagnostics) {
-    let namespace = spaces.of(server.ix);
+fn check_bind(server: &ServerContainer, namespaces: &Namespaces, diagnostics: &mut Diagnostics) {
+    let namespace = namespaces.of(server.ix);
     // On another machine, Docker may assign another address of the same range.
-    let may_be = |own: Ipv4Addr, ip: Ipv4Addr| {
-        own == ip || !namespace.dynamic_networks.is_empty() && own.octets()[0] == ip.octets()[0]
+    let may_match = |assigned: Ipv4Addr, ip: Ipv4Addr| {
+        assigned == ip || !namespace.dynamic_networks.is_empty() && assigned.octets()[0] == ip.octets()[0]
     };
     let is_foreign = |ip: &Ipv4Addr| {
         !ip.is_loopback()
             && !ip.is_unspecified()
-            && !namespace.addresses.iter().any(|it| may_be(it.1, *ip))
+            && !namespace.addresses.iter().any(|it| may_match(it.1, *ip))
     };
     let foreign =
         server.built.loaded.bind.split(' ').filter_map(|word| word.parse().ok()).find(is_foreign);
@@ -229,16 +229,16 @@ fn check_bind(server: &ServerContainer, spaces: &Namespaces, diagnostics: &mut D
 fn check_published_ports(
     server: &ServerContainer,
     servers: &[ServerContainer],
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
     let config = &server.built.server.config;
-    let namespace = spaces.of(server.ix);
+    let namespace = namespaces.of(server.ix);
     let port_of = |port: u16| namespace.published.iter().find(|p| p.container_port == port);
     if !config.cluster_enabled || port_of(config.port).is_none() {
         return;
     }
-    let at = &port_location(server, spaces).unwrap_or_else(|| server.container.service.at.clone());
+    let at = &port_location(server, namespaces).unwrap_or_else(|| server.container.service.at.clone());
     // Skip the warning if the check of the create job has already reported this as an error.
     if port_of(config.bus_port()).is_none() && !diagnostics.has(DiagnosticCode::BusPortClosed) {
         let args = [("port", config.port.to_string()), ("bus", config.bus_port().to_string())];
@@ -252,12 +252,12 @@ fn check_published_ports(
         }
         return;
     }
-    let shared = servers
+    let server_count = servers
         .iter()
-        .filter(|other| spaces.by_container[other.ix] == spaces.by_container[server.ix])
+        .filter(|other| namespaces.by_container[other.ix] == namespaces.by_container[server.ix])
         .count();
-    let known = config.announce_ip.is_some() || 1 < shared;
-    if let Some(address) = bridge_address(namespace).filter(|_| !known) {
+    let has_usable_address = config.announce_ip.is_some() || 1 < server_count;
+    if let Some(address) = bridge_address(namespace).filter(|_| !has_usable_address) {
         diagnostics.add_once(
             at,
             DiagnosticCode::AnnounceMissing,
@@ -273,11 +273,11 @@ fn bridge_address(namespace: &Namespace) -> Option<Ipv4Addr> {
 }
 
 /// The position of the `ports:` entry for the server's client port. `None` unless its container owns the namespace.
-fn port_location(server: &ServerContainer, spaces: &Namespaces) -> Option<FilePlace> {
+fn port_location(server: &ServerContainer, namespaces: &Namespaces) -> Option<FilePlace> {
     let port = server.built.server.config.port;
-    let own = server.container.service.ports.iter().find(|p| p.publish.container_port == port);
-    let shared = spaces.of(server.ix).owner.map(|owner| usize::from(owner.0)) != Some(server.ix);
-    own.filter(|_| !shared).map(|port| port.at.clone())
+    let entry = server.container.service.ports.iter().find(|p| p.publish.container_port == port);
+    let is_shared = namespaces.of(server.ix).owner.map(|owner| usize::from(owner.0)) != Some(server.ix);
+    entry.filter(|_| !is_shared).map(|port| port.at.clone())
 }
 
 /// Reports servers that share a `nodes.conf`, a data directory or an announced address.

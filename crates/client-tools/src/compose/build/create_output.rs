@@ -120,16 +120,16 @@ fn entries(text: &str) -> Option<Vec<Entry<'_>>> {
 fn locate(entries: &[Entry], routes: &Routes) -> Result<Vec<PinnedNode>, DiagnosticCode> {
     let planned = routes.planned.iter().enumerate();
     let Some(job) = planned.flat_map(|(ix, it)| CreateJob::all(ix, it)).next() else {
-        let all = || entries.iter().map(|entry| (entry, entry.address));
-        let from_one = (0..routes.planned.len()).find_map(|from| resolve(all(), routes, from));
-        return from_one
+        let with_addresses = || entries.iter().map(|entry| (entry, entry.address));
+        let by_address = (0..routes.planned.len()).find_map(|from| resolve(with_addresses(), routes, from));
+        return by_address
             .or_else(|| by_port(entries, routes))
             .ok_or(DiagnosticCode::CreateOutputNodes);
     };
     let ordered =
         in_argument_order(entries, &job.nodes).ok_or(DiagnosticCode::CreateOutputNodes)?;
-    let named = ordered.into_iter().zip(job.nodes.iter().copied());
-    let nodes = resolve(named, routes, job.ix).ok_or(DiagnosticCode::CreateOutputNodes)?;
+    let addressed = ordered.into_iter().zip(job.nodes.iter().copied());
+    let nodes = resolve(addressed, routes, job.ix).ok_or(DiagnosticCode::CreateOutputNodes)?;
     if can_produce(&job, &nodes) { Ok(nodes) } else { Err(DiagnosticCode::CreateOutputPairs) }
 }
 
@@ -152,11 +152,11 @@ fn client_port(planned: &PlannedContainer) -> Option<u16> {
 
 /// The servers at these addresses, as the container `from` reaches them.
 fn resolve<'a>(
-    named: impl Iterator<Item = (&'a Entry<'a>, (&'a str, u16))>,
+    addressed: impl Iterator<Item = (&'a Entry<'a>, (&'a str, u16))>,
     routes: &Routes,
     from: usize,
 ) -> Option<Vec<PinnedNode>> {
-    distinct(named.map(|(entry, (host, port))| {
+    distinct(addressed.map(|(entry, (host, port))| {
         Some((entry, *routes.servers(routes.destination(from, host, port)?, client_port).first()?))
     }))
 }
@@ -199,6 +199,6 @@ fn can_produce(job: &CreateJob, nodes: &[PinnedNode]) -> bool {
         draft[replica] = Some(nodes[master].id);
     }
     let (ids, pinned): (Vec<_>, Vec<_>) = nodes.iter().map(|it| (it.id, it.master)).unzip();
-    let swaps = Placement::new(&hosts, &ids, &draft).score() != 0;
-    pinned == draft || swaps && is_reachable_by_swaps(&draft, &pinned)
+    let does_swap = Placement::new(&hosts, &ids, &draft).score() != 0;
+    pinned == draft || does_swap && is_reachable_by_swaps(&draft, &pinned)
 }

@@ -100,117 +100,117 @@ pub(super) fn dry_run(start: StartCommand, resolve: &dyn Fn(&str) -> Option<Stri
 pub(super) fn dry_run_restart(mut start: StartCommand) -> SecondStart {
     let resolve = |_: &str| Some("127.0.0.1".to_owned());
     let mut run = ScriptRun::new(start.clone()).into_dry_run();
-    let found = answer_syscalls(&mut run, &resolve);
-    // `Start` cannot hold empty directories, so each one that the script made gets a placeholder file.
+    let first_run = answer_syscalls(&mut run, &resolve);
+    // `StartCommand` cannot hold empty directories, so each one that the script made gets a placeholder file.
     start
         .files
         .extend(run.session().folders().iter().map(|it| (format!("{it}/.keep"), String::new())));
-    let again = answer_syscalls(&mut ScriptRun::new(start).into_dry_run(), &resolve);
-    let mut is_repeated = found.servers.windows(2).any(|two| two[0] == two[1]);
-    if found.foreground.is_some() {
+    let second_run = answer_syscalls(&mut ScriptRun::new(start).into_dry_run(), &resolve);
+    let mut is_repeated = first_run.servers.windows(2).any(|two| two[0] == two[1]);
+    if first_run.foreground.is_some() {
         run.answer(SyscallResult::Ended { code: 137, stdout: String::new(), stderr: Vec::new() });
         is_repeated |= answer_syscalls(&mut run, &resolve).foreground.is_some();
     }
-    let reset = found.calls.iter().find_map(|call| {
+    let reset = first_run.calls.iter().find_map(|call| {
         let command = parse(&call.argv).ok()?.command.join(" ").to_ascii_uppercase();
         ["FLUSHALL", "FLUSHDB", "CLUSTER RESET"].into_iter().find(|it| command.starts_with(*it))
     });
     SecondStart {
         files: run.files().clone(),
-        deletion: found.deletion.or(reset.map(str::to_owned)),
-        fails: again.ends() && again.servers.is_empty() && again.foreground.is_none(),
+        deletion: first_run.deletion.or(reset.map(str::to_owned)),
+        fails: second_run.ends() && second_run.servers.is_empty() && second_run.foreground.is_none(),
         is_supervised: is_repeated || run.has_supervisor(),
     }
 }
 
 #[expect(clippy::too_many_lines, reason = "a table: what each question is answered")]
 fn answer_syscalls(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>) -> DryRun {
-    let mut found = DryRun::default();
+    let mut result = DryRun::default();
     let (mut slept, mut waited_for_server) = (Millis(0), false);
-    for asked in 0.. {
-        if MAX_SYSCALLS + found.calls.len() <= asked || MAX_CLI_CALLS < found.calls.len() {
+    for syscall_count in 0.. {
+        if MAX_SYSCALLS + result.calls.len() <= syscall_count || MAX_CLI_CALLS < result.calls.len() {
             break;
         }
         let pause = run.resume();
         let printed = run.take_printed();
-        found.needs_shell |= !printed.is_empty();
-        found.printed = printed.iter().map(Output::text).collect();
-        let ask = match pause {
-            Pause::Syscall(ask) => ask,
+        result.needs_shell |= !printed.is_empty();
+        result.printed = printed.iter().map(Output::text).collect();
+        let syscall = match pause {
+            Pause::Syscall(syscall) => syscall,
             Pause::Ended(code) => {
-                found.exit_code = Some(code);
-                return found;
+                result.exit_code = Some(code);
+                return result;
             }
             Pause::LimitExceeded => break,
         };
-        let answer = match ask {
+        let answer = match syscall {
             Syscall::Cli { argv, input, to_terminal, .. } => {
-                let said = guess_output(&argv);
-                let looks = said != MAY_CHANGE_STATE;
-                waited_for_server |= looks;
+                let guess = guess_output(&argv);
+                let is_read_only = guess != MAY_CHANGE_STATE;
+                waited_for_server |= is_read_only;
                 // A single call becomes a job and needs its whole input. Later inputs are truncated: only create's
                 // confirmation is read from them, and a loop may pass a large file to each call.
-                let kept =
-                    if found.calls.is_empty() { input } else { input.chars().take(1024).collect() };
-                let input = Some(kept).filter(|input| !input.is_empty());
+                let kept_input =
+                    if result.calls.is_empty() { input } else { input.chars().take(1024).collect() };
+                let input = Some(kept_input).filter(|input| !input.is_empty());
                 let call = CliCall { argv, input, slept, waited_for_server };
-                found.needs_shell |= looks;
-                found.calls.push(call);
+                result.needs_shell |= is_read_only;
+                result.calls.push(call);
                 // The script does not read output that goes to the terminal.
-                SyscallResult::success(match (to_terminal[0], looks) {
+                SyscallResult::success(match (to_terminal[0], is_read_only) {
                     (true, _) => "",
-                    (false, true) => said,
+                    (false, true) => guess,
                     (false, false) => "OK\n",
                 })
             }
             Syscall::Serve { argv, folder, background } => {
-                found.needs_shell = true;
+                result.needs_shell = true;
                 let server = StartedServer { argv, folder, files: run.files().clone() };
                 if !background {
-                    found.foreground = Some(server);
-                    return found;
+                    result.foreground = Some(server);
+                    return result;
                 }
-                found.servers.push(server);
+                result.servers.push(server);
                 SyscallResult::Done(true)
             }
             Syscall::Sleep(span) => {
                 slept = Millis(slept.0.saturating_add(span.0)).min(MAX_SLEEP);
-                found.needs_shell |= slept == MAX_SLEEP;
+                result.needs_shell |= slept == MAX_SLEEP;
                 SyscallResult::Done(true)
             }
             Syscall::Resolve(name) => {
-                found.needs_shell = true;
+                result.needs_shell = true;
                 SyscallResult::Resolved(resolve(&name))
             }
             Syscall::Now => SyscallResult::Time(Time(slept.micros())),
             Syscall::Ping(_) | Syscall::ProbePort { .. } => {
-                (found.needs_shell, waited_for_server) = (true, true);
+                (result.needs_shell, waited_for_server) = (true, true);
                 SyscallResult::Done(true)
             }
             Syscall::Unknown(name) => {
-                found.needs_shell = true;
+                result.needs_shell = true;
                 if run
                     .call()
                     .argv
                     .iter()
                     .any(|word| DELETE_WORDS.contains(&crate::shell::program(word)))
                 {
-                    found.deletion = Some(name.clone());
+                    result.deletion = Some(name.clone());
                 }
-                if !found.unknown_programs.contains(&name) {
-                    found.unknown_programs.push(name);
+                if !result.unknown_programs.contains(&name) {
+                    result.unknown_programs.push(name);
                 }
                 SyscallResult::success("")
             }
-            Syscall::BlockForever => return found,
+            Syscall::BlockForever => return result,
         };
         run.answer(answer);
     }
-    found.exceeded_limit = true;
-    found
+    result.exceeded_limit = true;
+    result
 }
 
-/// The value that `guess` returns for a `redis-cli` call that may change something.
+/// The value that `guess_output` returns for a `redis-cli` call that may change something.
 const MAY_CHANGE_STATE: &str = "";
 
 /// The output of a read-only `redis-cli` call on a fresh server, or `MAY_CHANGE_STATE` for any other call.

@@ -23,12 +23,12 @@ const PLACEHOLDER: &str = "data\n";
 pub(super) fn record(
     planned: &[PlannedContainer],
     project: &Project,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
     containers: &mut [Container],
 ) {
     // A script's Docker commands compare the releases of the containers that they start.
     let compares_releases =
-        around.running.is_none() && !matches!(around.server, Some(ServerChoice::Fixed(_)));
+        inputs.running.is_none() && !matches!(inputs.server, Some(ServerChoice::Fixed(_)));
     let mut releases: Vec<(&str, Profile)> =
         planned.iter().filter(|_| compares_releases).filter_map(release).collect();
     releases.dedup();
@@ -60,7 +60,7 @@ pub(super) fn record(
             let outer = it.parent_container.unwrap_or(ix);
             let restart = restarts
                 .entry(outer)
-                .or_insert_with(|| second_start(planned, outer, project, around));
+                .or_insert_with(|| second_start(planned, outer, project, inputs));
             gaps.extend(script_gaps(it, built, restart));
         }
         let gaps: Vec<ServerGap> = gaps.into_iter().flatten().collect();
@@ -79,10 +79,10 @@ fn release<'a>(it: &'a PlannedContainer<'_>) -> Option<(&'a str, Profile)> {
 }
 
 fn mixed_versions(it: &PlannedContainer, releases: &[(&str, Profile)]) -> Option<ServerGap> {
-    let own = release(it)?;
-    let other = releases.iter().find(|other| !is_compatibility_simulated(own, **other))?;
+    let this_release = release(it)?;
+    let other = releases.iter().find(|other| !is_compatibility_simulated(this_release, **other))?;
     let at = it.service.image.as_ref().map_or(&it.service.at, |image| &image.at);
-    Some(gap_at(GapKind::Versions, at, &format!("{}, {}", own.0, other.0)))
+    Some(gap_at(GapKind::Versions, at, &format!("{}, {}", this_release.0, other.0)))
 }
 
 fn renamed_command(built: &BuiltServer) -> Option<ServerGap> {
@@ -130,6 +130,7 @@ fn is_inside(path: &str, folder: &str) -> bool {
     path.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
+/// The gap if one of the server's data files is on a tmpfs or in `/dev/shm`.
 fn tmpfs(it: &PlannedContainer, built: &BuiltServer, project: &Project) -> Option<ServerGap> {
     data_files(built).iter().find_map(|path| {
         let Some((mount, _)) = paths::covering_mount(it.service, path) else {
@@ -147,6 +148,7 @@ fn read_only_mount(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerG
     Some(gap_at(GapKind::Setting, &mount.at, &format!("{}:ro", mount.target)))
 }
 
+/// The gap if the data or `nodes.conf` is on no volume, or if the two are on different mounts.
 fn storage(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap> {
     let [data, conf] = built.paths.each_ref().map(|path| {
         // Bitnami's Valkey images are simulated with the folder of its Redis images.
@@ -199,11 +201,11 @@ fn second_start(
     planned: &[PlannedContainer],
     outer: usize,
     project: &Project,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
 ) -> SecondStart {
     let it = &planned[outer];
     let mut start =
-        it.start_template.start(paths::mounted(around.files, &project.configs, it.service));
+        it.start_template.start(paths::mounted(inputs.files, &project.configs, it.service));
     start.hostname = it.service.hostname.clone().unwrap_or_else(|| it.name.clone());
     start.addresses = vec!["127.0.0.1".into()];
     let programs =
@@ -218,6 +220,7 @@ fn second_start(
     dry_run_restart(start)
 }
 
+/// The gaps of a startup script: it deletes data, starts only once, or restarts its server.
 fn script_gaps(
     it: &PlannedContainer,
     built: &BuiltServer,

@@ -14,12 +14,12 @@ use crate::shell::program;
 pub(super) fn check(
     services: &[&ComposeService],
     planned: &[PlannedContainer],
-    spaces: &Namespaces,
+    namespaces: &Namespaces,
     diagnostics: &mut Diagnostics,
 ) {
-    let waits = services.iter().flat_map(|service| &service.depends_on);
-    for wait in waits.filter(|it| it.condition == Condition::Healthy && it.is_required) {
-        let name = &wait.service.value;
+    let dependencies = services.iter().flat_map(|service| &service.depends_on);
+    for dependency in dependencies.filter(|it| it.condition == Condition::Healthy && it.is_required) {
+        let name = &dependency.service.value;
         let Some(target) = services.iter().find(|it| it.name == *name) else { continue };
         let mut args = vec![("service", name.clone())];
         let test = target.health_test.as_ref();
@@ -29,12 +29,12 @@ pub(super) fn check(
             target.build.is_some() || target.image.iter().any(|it| !is_known(&it.value));
         if target.health.is_none() && !may_have_check || test.is_some_and(|it| it.words == ["NONE"])
         {
-            diagnostics.report(&wait.service.at, DiagnosticCode::HealthcheckMissing, args);
+            diagnostics.report(&dependency.service.at, DiagnosticCode::HealthcheckMissing, args);
         } else if let Some(test) = test
             && let Some(ix) = planned.iter().position(|it| it.service.name == *name)
             && let Some(argv) = deciding_command(&test.words)
             && let Some(reason) = failure(&planned[ix], &argv, || {
-                spaces.by_container.iter().filter(|it| **it == spaces.by_container[ix]).count() == 1
+                namespaces.by_container.iter().filter(|it| **it == namespaces.by_container[ix]).count() == 1
             })
         {
             args.push(("reason", reason));

@@ -105,29 +105,29 @@ fn tagged(name: &str) -> String {
 /// The environment of the processes of `service`. Variables from `.env` are included only if the service names them.
 pub(super) fn environment(
     service: &ComposeService,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
     budget: &mut usize,
     diagnostics: &mut Diagnostics,
 ) -> Env {
-    let mut inside = Env::default();
+    let mut container_env = Env::default();
     // An env file can name the variables of `environment:`, too.
-    let mut outer = if service.env_files.is_empty() { Env::default() } else { around.env.clone() };
+    let mut outer_env = if service.env_files.is_empty() { Env::default() } else { inputs.env.clone() };
     for (name, value) in
-        service.environment.iter().filter(|(name, _)| around.env.get(name).is_none())
+        service.environment.iter().filter(|(name, _)| inputs.env.get(name).is_none())
     {
         if let Some(value) = value {
-            outer.set(name, value.clone());
+            outer_env.set(name, value.clone());
         }
     }
     for file in &service.env_files {
         let path = &file.path;
-        match around.files.get_key_value(&path.value) {
+        match inputs.files.get_key_value(&path.value) {
             Some((name, text)) if text.len() <= *budget => {
                 *budget -= text.len();
                 if file.raw {
-                    inside.read_raw(name, text, around.env, diagnostics)
+                    container_env.read_raw(name, text, inputs.env, diagnostics)
                 } else {
-                    inside.read(name, text, &outer, diagnostics)
+                    container_env.read(name, text, &outer_env, diagnostics)
                 }
             }
             Some((_, text)) => {
@@ -144,10 +144,10 @@ pub(super) fn environment(
         }
     }
     for (name, value) in &service.environment {
-        match value.as_deref().or(around.env.get(name)) {
-            Some(value) => inside.set(name, value.to_owned()),
-            None => inside.remove(name),
+        match value.as_deref().or(inputs.env.get(name)) {
+            Some(value) => container_env.set(name, value.to_owned()),
+            None => container_env.remove(name),
         }
     }
-    inside
+    container_env
 }

@@ -42,16 +42,16 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
     let planned = routes.planned;
     let jobs: Vec<CreateJob> =
         planned.iter().enumerate().flat_map(|(ix, it)| CreateJob::all(ix, it)).collect();
-    let clustered = planned
+    let node_count = planned
         .iter()
         .filter(|it| it.server().is_some_and(|server| server.config.cluster_enabled))
         .count();
-    let unclear = planned.iter().any(|it| it.has_unknown_program);
+    let has_unknown = planned.iter().any(|it| it.has_unknown_program);
     // A server that starts with a `nodes.conf` already knows the other nodes.
-    let known =
+    let has_nodes_conf =
         |it: &PlannedContainer| it.server().is_some_and(|server| server.nodes_conf.is_some());
-    let starts_apart = !unclear && !planned.iter().any(known);
-    if jobs.is_empty() && MIN_MASTERS <= clustered && starts_apart {
+    let starts_apart = !has_unknown && !planned.iter().any(has_nodes_conf);
+    if jobs.is_empty() && MIN_MASTERS <= node_count && starts_apart {
         diagnostics.add(&project.at, DiagnosticCode::CreateMissing, []);
     }
     // If a script is broken, the arguments that it passes to redis-cli are not reported as well.
@@ -73,7 +73,7 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
 /// For each container, whether a job joins it with `--cluster add-node` or `CLUSTER MEET`.
 fn joined_by_job(routes: &Routes) -> Vec<bool> {
     let mut joined = vec![false; routes.planned.len()];
-    let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
+    let client_port = |it: &PlannedContainer| it.server().map(|server| server.config.port);
     for (from, it) in routes.planned.iter().enumerate() {
         let calls = match &it.launch {
             Launch::Cli { argv, .. } => vec![argv],
@@ -83,7 +83,7 @@ fn joined_by_job(routes: &Routes) -> Vec<bool> {
         for word in calls.into_iter().flat_map(|argv| joined_addresses(argv)) {
             let end = address(&word).and_then(|(host, port)| routes.destination(from, host, port));
             end.into_iter()
-                .flat_map(|end| routes.servers(end, client))
+                .flat_map(|end| routes.servers(end, client_port))
                 .for_each(|ix| joined[ix] = true);
         }
     }
@@ -142,7 +142,7 @@ impl<'a> CreateJob<'a> {
         let after = &argv[start + 2..];
         let is_option = |word: &&String| word.starts_with('-');
         // The nodes are the first words that are no options; an option with a value may come first.
-        let named: Vec<&String> = after
+        let addresses: Vec<&String> = after
             .split(|word| word.starts_with('-'))
             .map(|run| run.iter().filter(|word| word.contains(':')).collect::<Vec<_>>())
             .find(|run| !run.is_empty())
@@ -152,10 +152,10 @@ impl<'a> CreateJob<'a> {
             after.get(at + 1).filter(|word| !is_option(word))
         };
         let replicas = value("--cluster-replicas").and_then(|text| text.parse().ok()).unwrap_or(0);
-        let yes = after.iter().any(|word| word == "--cluster-yes");
-        let piped = stdin.is_some_and(|text| text.starts_with("yes"));
-        let nodes = named.into_iter().filter_map(|word| address(word)).take(MAX_NODES).collect();
-        let (confirmed, sleep) = (yes || piped, Millis(0));
+        let has_yes_flag = after.iter().any(|word| word == "--cluster-yes");
+        let has_piped_yes = stdin.is_some_and(|text| text.starts_with("yes"));
+        let nodes = addresses.into_iter().filter_map(|word| address(word)).take(MAX_NODES).collect();
+        let (confirmed, sleep) = (has_yes_flag || has_piped_yes, Millis(0));
         Some(CreateJob {
             ix,
             container: it,
@@ -192,8 +192,8 @@ impl<'a> CreateJob<'a> {
         let by_name = self.nodes.iter().find(|(host, _)| host.parse::<IpAddr>().is_err());
         // If nodes announce hostnames, using hostnames here needs no hint.
         let announced = planned.iter().filter_map(|it| it.server()?.config.announce_ip.as_ref());
-        let named = announced.clone().any(|name| name.parse::<IpAddr>().is_err());
-        if let Some((name, _)) = by_name.filter(|(name, _)| !named && !name.is_empty()) {
+        let announces_names = announced.clone().any(|name| name.parse::<IpAddr>().is_err());
+        if let Some((name, _)) = by_name.filter(|(name, _)| !announces_names && !name.is_empty()) {
             diagnostics.add(at, DiagnosticCode::CreateHostname, [("name", (*name).into())]);
         }
         if self.container.service.restart == Restart::Always && self.exits {
@@ -208,7 +208,7 @@ impl<'a> CreateJob<'a> {
 
     /// Reports a job that may start too early: `depends_on` waits until a container runs, not until its server answers.
     fn check_timing(&self, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
-        let healthy = |name: &str| {
+        let waits_for_health = |name: &str| {
             let target = planned.iter().find(|other| other.belongs_to_service(name));
             target.is_some_and(|other| {
                 matches!(
@@ -217,10 +217,10 @@ impl<'a> CreateJob<'a> {
                 )
             })
         };
-        let waits = &self.container.service.depends_on;
-        let checked = !waits.is_empty() && waits.iter().all(|wait| healthy(&wait.service.value));
-        if self.sleep == Millis(0) && !checked && !self.waited_for_nodes {
-            let at = waits.first().map_or(&self.container.service.at, |wait| &wait.service.at);
+        let dependencies = &self.container.service.depends_on;
+        let is_health_checked = !dependencies.is_empty() && dependencies.iter().all(|dependency| waits_for_health(&dependency.service.value));
+        if self.sleep == Millis(0) && !is_health_checked && !self.waited_for_nodes {
+            let at = dependencies.first().map_or(&self.container.service.at, |dependency| &dependency.service.at);
             let args = [
                 ("service", self.container.service.name.clone()),
                 ("nodes", self.nodes.len().to_string()),
@@ -232,26 +232,26 @@ impl<'a> CreateJob<'a> {
     /// Reports listed nodes that do not exist and, if there are none, cluster nodes that are not listed.
     fn check_nodes(&self, routes: &Routes, joined: &[bool], diagnostics: &mut Diagnostics) {
         let at = command_place(self.container.service);
-        let client = |it: &PlannedContainer| it.server().map(|server| server.config.port);
-        let mut named = joined.to_vec();
+        let client_port = |it: &PlannedContainer| it.server().map(|server| server.config.port);
+        let mut is_listed = joined.to_vec();
         let mut unknown: Vec<String> = Vec::new();
         for &(host, port) in &self.nodes {
             let end = routes.destination(self.ix, host, port);
-            let found = end.map(|end| routes.servers(end, client)).unwrap_or_default();
+            let found = end.map(|end| routes.servers(end, client_port)).unwrap_or_default();
             match found.first() {
                 None if end.is_some_and(|end| routes.has_unknown_program(end)) => {}
                 None => unknown.push(format!("{host}:{port}")),
                 Some(&first) => self.check_bus(host, port, first, routes, diagnostics),
             }
             for ix in found {
-                named[ix] = true;
+                is_listed[ix] = true;
             }
         }
         if let Some(first) = unknown.first().cloned() {
             let args = [("address", shorten(&unknown.join(", "))), ("first", first)];
             return diagnostics.add(at, DiagnosticCode::CreateUnknownNode, args);
         }
-        for (it, _) in routes.planned.iter().zip(named).filter(|(_, named)| !named) {
+        for (it, _) in routes.planned.iter().zip(is_listed).filter(|(_, is_listed)| !is_listed) {
             if it.server().is_some_and(|server| server.config.cluster_enabled) {
                 let container = [("container", it.name.clone())];
                 diagnostics.add(at, DiagnosticCode::CreateLeavesOut, container);
@@ -270,15 +270,15 @@ impl<'a> CreateJob<'a> {
     ) {
         let it = &routes.planned[node];
         let Some(bus) = port.checked_add(BUS_OFFSET) else { return };
-        let nodes = |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
+        let bus_port_of = |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
         let end = routes.destination(self.ix, host, bus);
-        let open = end.is_some_and(|end| routes.servers(end, nodes).contains(&node));
-        let clustered = it.server().is_some_and(|server| server.config.cluster_enabled);
-        if clustered && !open && !it.has_unknown_program {
-            let inner = nodes(it).unwrap_or_default();
+        let is_open = end.is_some_and(|end| routes.servers(end, bus_port_of).contains(&node));
+        let is_clustered = it.server().is_some_and(|server| server.config.cluster_enabled);
+        if is_clustered && !is_open && !it.has_unknown_program {
+            let container_bus = bus_port_of(it).unwrap_or_default();
             let at = it.service.ports.first().map_or(&it.service.at, |port| &port.at);
             let args =
-                [("address", format!("{host}:{bus}")), ("publish", format!("{bus}:{inner}"))];
+                [("address", format!("{host}:{bus}")), ("publish", format!("{bus}:{container_bus}"))];
             diagnostics.add_once(at, DiagnosticCode::BusPortClosed, args);
         }
     }

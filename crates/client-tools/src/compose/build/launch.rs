@@ -110,11 +110,11 @@ pub(super) fn start_template(
     image: ImageContents,
     mut variables: BTreeMap<String, String>,
 ) -> StartTemplate {
-    let own = |words: &Option<crate::compose::model::fields::CommandWords>| {
+    let words_of = |words: &Option<crate::compose::model::fields::CommandWords>| {
         words.as_ref().map(|words| words.words.clone())
     };
     // Overriding the entrypoint discards the image's command.
-    let argv = match (own(&service.entrypoint), own(&service.command)) {
+    let argv = match (words_of(&service.entrypoint), words_of(&service.command)) {
         (Some(entrypoint), command) => [entrypoint, command.unwrap_or_default()].concat(),
         (None, command) => {
             let command = command.unwrap_or_else(|| image.command.clone());
@@ -148,11 +148,11 @@ const MAX_VARIABLE_BYTES: usize = 4096;
 impl StartTemplate {
     /// redis-cli's password, and then the variables that the project sets.
     fn own_variables(&self) -> impl Iterator<Item = (&String, &String)> {
-        let own = self
+        let from_project = self
             .variables
             .iter()
             .filter(|(name, value)| self.image.variables.get(*name) != Some(value));
-        self.variables.get_key_value("REDISCLI_AUTH").into_iter().chain(own)
+        self.variables.get_key_value("REDISCLI_AUTH").into_iter().chain(from_project)
     }
 
     /// The variables for `docker exec`: those that fit, and Slotlab's own, on which verdicts depend.
@@ -192,36 +192,36 @@ impl StartTemplate {
     /// The program, if it can be determined without running a shell.
     pub(super) fn direct_program(&self) -> Option<Launch> {
         let mut argv = self.argv.as_slice();
-        let mut official = false;
+        let mut has_official_entry = false;
         while let Some(first) = argv.first() {
             // A project may bring its own script of that name.
             let is_own = self.has_own_entry_script && program(first) == "docker-entrypoint.sh";
             if is_own {
                 return None;
             }
-            let entry = program(first) == "docker-entrypoint.sh";
-            if !entry && !WRAPPERS.contains(&program(first)) {
+            let is_entry = program(first) == "docker-entrypoint.sh";
+            if !is_entry && !WRAPPERS.contains(&program(first)) {
                 break;
             }
-            official |= entry;
+            has_official_entry |= is_entry;
             argv = &argv[1..];
         }
         let server = |args: &[String]| {
             let mut args = args.to_vec();
-            if let Some(flags) = self.variables.get("VALKEY_EXTRA_FLAGS").filter(|_| official) {
+            if let Some(flags) = self.variables.get("VALKEY_EXTRA_FLAGS").filter(|_| has_official_entry) {
                 args.extend(flags.split_whitespace().map(str::to_owned));
             }
-            let known = args.first().is_none_or(|first| first != "-")
+            let is_plain = args.first().is_none_or(|first| first != "-")
                 && !args.windows(2).any(|two| two[0] == "--daemonize" && two[1] == "yes")
                 && !args.iter().any(|word| word == "--sentinel");
             let folder = Some(self.folder.clone());
-            known.then(|| Launch::Server { args, folder, files: self.files.clone() })
+            is_plain.then(|| Launch::Server { args, folder, files: self.files.clone() })
         };
         match argv.split_first() {
-            None if official => server(&[]),
+            None if has_official_entry => server(&[]),
             None => Some(Launch::Other),
             Some((first, _))
-                if official && (first.starts_with('-') || first.ends_with(".conf")) =>
+                if has_official_entry && (first.starts_with('-') || first.ends_with(".conf")) =>
             {
                 server(argv)
             }
@@ -252,17 +252,17 @@ impl StartTemplate {
             it.keeps_cr = true;
             it.is_stdin_open |= service.has_stdin;
         });
-        let found = dry_run(start.clone(), context.resolve);
+        let run = dry_run(start.clone(), context.resolve);
         let has_daemon = start
             .argv
             .iter()
             .chain(start.files.values())
             .any(|text| text.contains("daemonize yes"));
         Variables::update(&mut start.variables, |it| {
-            it.keeps_cr = !found.crlf_scripts.is_empty();
+            it.keeps_cr = !run.crlf_scripts.is_empty();
             it.awaits_daemon |= has_daemon;
         });
-        for path in &found.crlf_scripts {
+        for path in &run.crlf_scripts {
             let file = start.files.get(path).and_then(|text| (context.origin)(text));
             let at = file.map_or_else(
                 || command_place(service).clone(),
@@ -270,48 +270,48 @@ impl StartTemplate {
             );
             diagnostics.add(&at, DiagnosticCode::ScriptLineEnds, []);
         }
-        let is_broken = !found.crlf_scripts.is_empty();
+        let is_broken = !run.crlf_scripts.is_empty();
         let mut discarded = Diagnostics::default();
         let diagnostics = if is_broken { &mut discarded } else { diagnostics };
-        let mut launched = self.classify_programs(start, found, service, diagnostics);
-        launched.has_unknown_program |= self.image.has_unknown_changes || is_broken;
-        launched
+        let mut plan = self.classify_programs(start, run, service, diagnostics);
+        plan.has_unknown_program |= self.image.has_unknown_changes || is_broken;
+        plan
     }
 
     /// Uses the dry run to pick the container's main program and its additional programs.
     fn classify_programs(
         &self,
         start: StartCommand,
-        found: DryRun,
+        run: DryRun,
         service: &ComposeService,
         diagnostics: &mut Diagnostics,
     ) -> LaunchPlan {
         let at = command_place(service);
-        self.report_script_problems(&found, service, diagnostics);
-        if let Some(code) = self.failure_before_server(&start, &found, diagnostics) {
-            diagnostics.add_exit(at, &service.name, code, &found.printed);
+        self.report_script_problems(&run, service, diagnostics);
+        if let Some(code) = self.failure_before_server(&start, &run, diagnostics) {
+            diagnostics.add_exit(at, &service.name, code, &run.printed);
         }
-        let has_unknown_program = !found.unknown_programs.is_empty() || found.exceeded_limit;
+        let has_unknown_program = !run.unknown_programs.is_empty() || run.exceeded_limit;
         let is_sentinel = |server: &StartedServer| {
             server.argv[0] == "redis-sentinel"
                 || server.argv.iter().any(|word| word == "--sentinel")
         };
-        let all = || found.servers.iter().chain(&found.foreground);
-        let sentinel = all().any(is_sentinel);
-        let server = |served: &StartedServer| self.server(served, &start);
-        let real = |served: &&StartedServer| !is_sentinel(served);
-        let changes_state = found.calls.iter().any(may_change_state);
-        if all().next().is_none() {
-            return self.without_server(start, found, has_unknown_program);
+        let all_servers = || run.servers.iter().chain(&run.foreground);
+        let has_sentinel = all_servers().any(is_sentinel);
+        let server = |started: &StartedServer| self.server(started, &start);
+        let is_data_server = |started: &&StartedServer| !is_sentinel(started);
+        let changes_state = run.calls.iter().any(may_change_state);
+        if all_servers().next().is_none() {
+            return self.without_server(start, run, has_unknown_program);
         }
-        if found.ends() && found.foreground.is_none() {
+        if run.ends() && run.foreground.is_none() {
             diagnostics.add(at, DiagnosticCode::ShellEnds, [("service", service.name.clone())]);
         }
-        let mut additional: Vec<Launch> = found.servers.iter().filter(real).map(server).collect();
-        let ends = found.ends();
+        let mut additional: Vec<Launch> = run.servers.iter().filter(is_data_server).map(server).collect();
+        let ends = run.ends();
         let shell =
-            || Launch::Shell { start: Arc::new(start.clone()), calls: found.calls.clone(), ends };
-        let main = match &found.foreground {
+            || Launch::Shell { start: Arc::new(start.clone()), calls: run.calls.clone(), ends };
+        let main = match &run.foreground {
             Some(last) if is_sentinel(last) => Launch::Other,
             Some(last) => {
                 let main = server(last);
@@ -325,7 +325,7 @@ impl StartTemplate {
         LaunchPlan {
             additional,
             has_unknown_program,
-            is_sentinel: sentinel,
+            is_sentinel: has_sentinel,
             ..LaunchPlan::only(main)
         }
     }
@@ -334,13 +334,13 @@ impl StartTemplate {
     fn without_server(
         &self,
         start: StartCommand,
-        found: DryRun,
+        run: DryRun,
         has_unknown_program: bool,
     ) -> LaunchPlan {
-        let ends = found.ends();
-        match found.calls.as_slice() {
+        let ends = run.ends();
+        match run.calls.as_slice() {
             [] => {
-                let never_succeeds = found.exit_code != Some(0) && !has_unknown_program;
+                let never_succeeds = run.exit_code != Some(0) && !has_unknown_program;
                 LaunchPlan {
                     has_unknown_program,
                     never_succeeds,
@@ -348,7 +348,7 @@ impl StartTemplate {
                 }
             }
             [CliCall { argv, input, slept, .. }]
-                if !found.needs_shell && ends && !self.variables.contains_key("REDISCLI_AUTH") =>
+                if !run.needs_shell && ends && !self.variables.contains_key("REDISCLI_AUTH") =>
             {
                 LaunchPlan::only(Launch::Cli {
                     argv: argv.clone(),
@@ -357,7 +357,7 @@ impl StartTemplate {
                 })
             }
             _ => {
-                let shell = Launch::Shell { start: Arc::new(start), calls: found.calls, ends };
+                let shell = Launch::Shell { start: Arc::new(start), calls: run.calls, ends };
                 LaunchPlan { has_unknown_program, ..LaunchPlan::only(shell) }
             }
         }
@@ -367,16 +367,16 @@ impl StartTemplate {
     fn failure_before_server(
         &self,
         start: &StartCommand,
-        found: &DryRun,
+        run: &DryRun,
         diagnostics: &Diagnostics,
     ) -> Option<i32> {
         const NOT_FOUND: i32 = 127;
         let is_certain = self.image.has_redis
             && !self.image.has_unknown_changes
-            && found.unknown_programs.is_empty()
-            && found.calls.is_empty()
-            && found.servers.is_empty();
-        let code = found.exit_code.filter(|code| *code != 0 && is_certain)?;
+            && run.unknown_programs.is_empty()
+            && run.calls.is_empty()
+            && run.servers.is_empty();
+        let code = run.exit_code.filter(|code| *code != 0 && is_certain)?;
         let is_run = |path: &str| start.argv.iter().any(|word| word.contains(program(path)));
         let scripts = start.files.iter().filter(|(path, _)| is_run(path)).map(|(_, text)| text);
         // Another job, such as a backup, may fail only because the simulation lacks its files.
@@ -392,32 +392,32 @@ impl StartTemplate {
     /// Reports the problems found in the dry run of a script.
     fn report_script_problems(
         &self,
-        found: &DryRun,
+        run: &DryRun,
         service: &ComposeService,
         diagnostics: &mut Diagnostics,
     ) {
         let at = command_place(service);
-        let does_redis =
-            found.foreground.is_some() || !found.servers.is_empty() || !found.calls.is_empty();
-        if found.exceeded_limit {
+        let uses_redis =
+            run.foreground.is_some() || !run.servers.is_empty() || !run.calls.is_empty();
+        if run.exceeded_limit {
             diagnostics.add(at, DiagnosticCode::ScriptSpent, [("service", service.name.clone())]);
         }
-        let command = ("command", shorten(&found.unknown_programs.join(", ")));
+        let command = ("command", shorten(&run.unknown_programs.join(", ")));
         let is_argument = |word: &&String| {
             word.starts_with("--")
                 || word.rsplit_once(':').is_some_and(|it| it.1.parse::<u16>().is_ok())
         };
-        if let Some(word) = found.unknown_programs.iter().find(is_argument).filter(|_| does_redis)
+        if let Some(word) = run.unknown_programs.iter().find(is_argument).filter(|_| uses_redis)
             && !diagnostics.has(DiagnosticCode::ScriptLineEnds)
         {
             let args = vec![command, ("word", shorten(word))];
             return diagnostics.report(at, DiagnosticCode::CommandSplit, args);
         }
         // A script that fails in an unknown image may need that image's files.
-        if found.unknown_programs.is_empty() && (does_redis || !self.may_be_redis()) {
+        if run.unknown_programs.is_empty() && (uses_redis || !self.may_be_redis()) {
             return;
         }
-        if does_redis || self.image.has_redis {
+        if uses_redis || self.image.has_redis {
             diagnostics.add(at, DiagnosticCode::CommandNotUnderstood, [command]);
         } else {
             self.report_unknown_image(service, diagnostics);
@@ -437,16 +437,16 @@ impl StartTemplate {
         diagnostics.add(at, DiagnosticCode::UnknownImage, [("image", shorten(&self.image.name))]);
     }
 
-    fn server(&self, served: &StartedServer, start: &StartCommand) -> Launch {
+    fn server(&self, started: &StartedServer, start: &StartCommand) -> Launch {
         // Leave out unchanged mounted files. They are read from the project, so that diagnostics have their position.
         let is_new = |path: &String, text: &Arc<str>| {
             start.files.get(path).is_none_or(|old| **old != **text) || self.files.contains_key(path)
         };
-        let mut files = served.files.clone();
+        let mut files = started.files.clone();
         files.retain(|path, text| is_new(path, text));
         Launch::Server {
-            args: served.argv[1..].to_vec(),
-            folder: Some(served.folder.clone()),
+            args: started.argv[1..].to_vec(),
+            folder: Some(started.folder.clone()),
             files: Arc::new(files),
         }
     }

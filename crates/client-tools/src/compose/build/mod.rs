@@ -205,8 +205,8 @@ fn profiles(lab: &LabFile, env: &Env) -> Vec<String> {
     if !lab.profiles.is_empty() {
         return lab.profiles.clone();
     }
-    let named = env.get("COMPOSE_PROFILES").unwrap_or_default();
-    named.split(',').map(|name| name.trim().to_owned()).collect()
+    let names = env.get("COMPOSE_PROFILES").unwrap_or_default();
+    names.split(',').map(|name| name.trim().to_owned()).collect()
 }
 
 /// The services that `docker compose up` starts.
@@ -215,17 +215,17 @@ fn active_services<'a>(
     profiles: &[String],
     diagnostics: &mut Diagnostics,
 ) -> Vec<&'a ComposeService> {
-    let all = profiles.iter().any(|name| name == "*");
-    let wanted = |service: &&ComposeService| {
-        all || service.profiles.is_empty()
+    let has_wildcard = profiles.iter().any(|name| name == "*");
+    let is_active = |service: &&ComposeService| {
+        has_wildcard || service.profiles.is_empty()
             || service.profiles.iter().any(|name| profiles.contains(name))
     };
-    for service in project.services.iter().filter(|service| !wanted(service)) {
+    for service in project.services.iter().filter(|service| !is_active(service)) {
         let profile = service.profiles.join(", ");
         let args = [("service", service.name.clone()), ("profile", profile)];
         diagnostics.add(&service.at, DiagnosticCode::ProfileInactive, args);
     }
-    project.services.iter().filter(wanted).collect()
+    project.services.iter().filter(is_active).collect()
 }
 
 /// The containers of `services`; none if there are too many.
@@ -247,9 +247,9 @@ fn plan<'a>(
     let mut planned = Vec::new();
     let mut budget = MAX_ENV_BYTES;
     for (of, &service) in services.iter().enumerate() {
-        let inside = environment(service, images.inputs, &mut budget, diagnostics);
+        let container_env = environment(service, images.inputs, &mut budget, diagnostics);
         let image = images.of(service, diagnostics);
-        let start_template = Arc::new(launch::start_template(service, image, inside.all()));
+        let start_template = Arc::new(launch::start_template(service, image, container_env.all()));
         for number in 0..service.replicas as u16 {
             let name = container_name(service, number, images.prefix, diagnostics);
             planned.push(PlannedContainer {
@@ -282,7 +282,7 @@ fn launch_all<'a>(
     (files, project): (&Files, &Project),
     diagnostics: &mut Diagnostics,
 ) {
-    let mut scripts = 0;
+    let mut script_count = 0;
     for ix in 0..planned.len() {
         let it = &planned[ix];
         let (service, start_template) = (it.service, it.start_template.clone());
@@ -294,8 +294,8 @@ fn launch_all<'a>(
             planned[ix].launch = launch;
             continue;
         }
-        scripts += 1;
-        if MAX_SCRIPTS < scripts {
+        script_count += 1;
+        if MAX_SCRIPTS < script_count {
             let service = [("service", service.name.clone())];
             diagnostics.add_once(command_place(it.service), DiagnosticCode::ScriptSpent, service);
             planned[ix].has_unknown_program = true;
@@ -307,7 +307,7 @@ fn launch_all<'a>(
                 spaces.resolve(ix, name, &networks.list).iter().map(Ipv4Addr::to_string).collect();
             (!addresses.is_empty()).then(|| addresses.join(" "))
         };
-        let home = ContainerContext {
+        let context = ContainerContext {
             hostname: service.hostname.clone().unwrap_or_else(|| it.name.clone()),
             addresses,
             mounted: paths::mounted(files, &project.configs, service),
@@ -316,15 +316,15 @@ fn launch_all<'a>(
                 files.iter().find(|(_, other)| *other == text).map(|(path, _)| path.to_owned())
             },
         };
-        let launched = start_template.launch(service, home, diagnostics);
-        if launched.is_sentinel {
+        let launch_plan = start_template.launch(service, context, diagnostics);
+        if launch_plan.is_sentinel {
             let name = [("service", service.name.clone())];
             diagnostics.add_once(command_place(service), DiagnosticCode::Sentinel, name);
         }
-        planned[ix].launch = launched.main;
-        planned[ix].has_unknown_program = launched.has_unknown_program;
-        planned[ix].never_succeeds = launched.never_succeeds;
-        for launch in launched.additional {
+        planned[ix].launch = launch_plan.main;
+        planned[ix].has_unknown_program = launch_plan.has_unknown_program;
+        planned[ix].never_succeeds = launch_plan.never_succeeds;
+        for launch in launch_plan.additional {
             let parent = &planned[ix];
             planned.push(PlannedContainer {
                 name: parent.name.clone(),
@@ -381,7 +381,7 @@ fn report_no_servers(
     diagnostics: &mut Diagnostics,
 ) {
     let profiles: BTreeSet<&str> =
-        project.services.iter().flat_map(|own| &own.profiles).map(String::as_str).gather();
+        project.services.iter().flat_map(|service| &service.profiles).map(String::as_str).gather();
     if planned.is_empty() && !profiles.is_empty() {
         let profiles = profiles.into_iter().collect::<Vec<_>>().join(",");
         diagnostics.add(&project.at, DiagnosticCode::ProfilesInactive, [("profiles", profiles)]);
@@ -407,9 +407,9 @@ fn container_name(
 }
 
 fn check_unique_names(planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
-    let mut first: BTreeMap<&str, &ComposeService> = BTreeMap::new();
+    let mut by_name: BTreeMap<&str, &ComposeService> = BTreeMap::new();
     for PlannedContainer { name, service, .. } in planned {
-        if let Some(other) = first.insert(name, service) {
+        if let Some(other) = by_name.insert(name, service) {
             let at = service.container_name.as_ref().map_or(&service.at, |text| &text.at);
             let line = other.at.line.to_string();
             diagnostics.add(
@@ -429,16 +429,16 @@ fn container(
 ) -> Container {
     let it = &planned[ix];
     let mut depends_on = Vec::new();
-    let waits = if it.parent_container.is_some() {
+    let dependencies = if it.parent_container.is_some() {
         &[]
     } else {
         order.dependencies[it.service_index].as_slice()
     };
-    for &before in waits {
-        let condition = start_condition(it.service, planned, before);
-        for (on, other) in planned.iter().enumerate() {
-            if other.service_index == before && other.parent_container.is_none() {
-                depends_on.push(Dependency { container: ContainerIx(on as u16), condition });
+    for &dependency_ix in dependencies {
+        let condition = start_condition(it.service, planned, dependency_ix);
+        for (container_ix, other) in planned.iter().enumerate() {
+            if other.service_index == dependency_ix && other.parent_container.is_none() {
+                depends_on.push(Dependency { container: ContainerIx(container_ix as u16), condition });
             }
         }
     }
@@ -472,20 +472,20 @@ fn container(
     }
 }
 
-/// The state that the service with index `before` must reach before `service` starts.
+/// The state that the service with index `dependency_ix` must reach before `service` starts.
 fn start_condition(
     service: &ComposeService,
     planned: &[PlannedContainer],
-    before: usize,
+    dependency_ix: usize,
 ) -> DependencyCondition {
     use super::model::Condition;
-    let Some(other) = planned.iter().find(|planned| planned.service_index == before) else {
+    let Some(other) = planned.iter().find(|planned| planned.service_index == dependency_ix) else {
         return DependencyCondition::Started;
     };
-    let wait = service.depends_on.iter().find(|wait| wait.service.value == other.service.name);
+    let dependency = service.depends_on.iter().find(|dependency| dependency.service.value == other.service.name);
     // A job that is not simulated is assumed to succeed at once.
     let is_skipped = other.launch == Launch::Other && !other.never_succeeds;
-    match (wait.map(|wait| wait.condition), other.service.health) {
+    match (dependency.map(|dependency| dependency.condition), other.service.health) {
         (Some(Condition::Healthy), Some(interval)) => DependencyCondition::Healthy { interval },
         (Some(Condition::Completed), _) if !is_skipped => DependencyCondition::Completed,
         _ => DependencyCondition::Started,

@@ -43,7 +43,7 @@ impl Namespaces {
         let origins: Vec<Origin> =
             (0..planned.len()).map(|ix| origin(ix, planned, diagnostics)).collect();
         let has_own_network = origins.iter().map(|it| matches!(it, Origin::Own)).collect();
-        let mut spaces = Namespaces {
+        let mut namespaces = Namespaces {
             list: Vec::new(),
             by_container: vec![NamespaceIx(0); planned.len()],
             has_own_network,
@@ -53,27 +53,27 @@ impl Namespaces {
             for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.service_index == service)
             {
                 check_ineffective_ports(it, &origins[ix], diagnostics);
-                spaces.by_container[ix] = match origins[ix] {
+                namespaces.by_container[ix] = match origins[ix] {
                     Origin::Own => {
                         let addresses = networks.addresses(it.service, &it.name, diagnostics);
                         let published = networks.published(it.service, &it.name, it.number);
-                        let drawn = dynamic_networks(it.service, &addresses);
-                        spaces.add(Namespace {
+                        let dynamic = dynamic_networks(it.service, &addresses);
+                        namespaces.add(Namespace {
                             addresses,
-                            dynamic_networks: drawn,
+                            dynamic_networks: dynamic,
                             published,
                             ..new_namespace(ix, it)
                         })
                     }
-                    Origin::None => spaces.add(new_namespace(ix, it)),
-                    Origin::Host => *host.get_or_insert_with(|| spaces.add(Namespace::host())),
+                    Origin::None => namespaces.add(new_namespace(ix, it)),
+                    Origin::Host => *host.get_or_insert_with(|| namespaces.add(Namespace::host())),
                     Origin::Container(_) => continue,
                 };
             }
         }
-        spaces.share(&origins, planned, diagnostics);
-        spaces.add_aliases(services, planned);
-        spaces
+        namespaces.share(&origins, planned, diagnostics);
+        namespaces.add_aliases(services, planned);
+        namespaces
     }
 
     /// Assigns each container that shares a network to the namespace at the end of its `network_mode` chain. Containers
@@ -102,21 +102,21 @@ impl Namespaces {
     /// Adds the aliases from `links:` and `extra_hosts:`. In the simulation, every container can resolve them.
     fn add_aliases(&mut self, services: &[&ComposeService], planned: &[PlannedContainer]) {
         for service in services {
-            let linked = |name: &str| {
+            let namespace_of_service = |name: &str| {
                 planned
                     .iter()
                     .position(|it| it.service.name == name)
                     .map(|ix| usize::from(self.by_container[ix].0))
             };
-            let holder = |ip: &str| {
+            let namespace_of_ip = |ip: &str| {
                 self.list
                     .iter()
                     .position(|own| own.addresses.iter().any(|(_, own)| own.to_string() == ip))
             };
             let links =
-                service.links.iter().filter_map(|(name, alias)| Some((linked(name)?, alias)));
+                service.links.iter().filter_map(|(name, alias)| Some((namespace_of_service(name)?, alias)));
             let hosts =
-                service.extra_hosts.iter().filter_map(|(alias, ip)| Some((holder(ip)?, alias)));
+                service.extra_hosts.iter().filter_map(|(alias, ip)| Some((namespace_of_ip(ip)?, alias)));
             for (namespace, alias) in links.chain(hosts).collect::<Vec<_>>() {
                 if !self.list[namespace].names.contains(alias) {
                     self.list[namespace].names.push(alias.clone());
@@ -132,19 +132,19 @@ impl Namespaces {
 
     /// Resolves a name as DNS in the container `from` would while all containers are running.
     pub(super) fn resolve(&self, from: usize, name: &str, networks: &[Network]) -> Vec<Ipv4Addr> {
-        let mine = &self.of(from).addresses;
+        let own_addresses = &self.of(from).addresses;
         match (name.parse(), name) {
             (Ok(address), _) => vec![address],
             (_, "localhost") => vec![Ipv4Addr::LOCALHOST],
             (_, "host.docker.internal") => {
-                mine.iter().take(1).map(|(net, _)| networks[usize::from(net.0)].gateway).collect()
+                own_addresses.iter().take(1).map(|(net, _)| networks[usize::from(net.0)].gateway).collect()
             }
             _ => {
-                let named =
+                let with_name =
                     self.list.iter().filter(|space| space.names.iter().any(|known| known == name));
-                let near = |net| mine.iter().any(|(own, _)| *own == net);
-                named
-                    .filter_map(|space| space.addresses.iter().find(|(net, _)| near(*net)))
+                let is_joined = |net| own_addresses.iter().any(|(joined, _)| *joined == net);
+                with_name
+                    .filter_map(|space| space.addresses.iter().find(|(net, _)| is_joined(*net)))
                     .map(|(_, ip)| *ip)
                     .collect()
             }

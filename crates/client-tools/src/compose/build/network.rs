@@ -2,6 +2,8 @@
 //!
 //! Docker gives each network of a project the next free /16 from 172.18.0.0 on, its gateway the first
 //! address, and containers the following ones as they start.
+//!
+//! A subnet comes from `subnet:`, or else the running network, the default bridge, fixed addresses or a free pool.
 
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
@@ -20,7 +22,7 @@ use std::net::Ipv4Addr;
 pub(super) struct Networks<'a> {
     pub(super) list: Vec<Network>,
     by_key: BTreeMap<String, NetworkIx>,
-    /// For each network, the addresses that are taken or reserved, with their holders.
+    /// For each network, the addresses that are taken or reserved. A reserved one has its service's name.
     taken: Vec<BTreeMap<Ipv4Addr, String>>,
     /// The next host port that Docker assigns automatically.
     free_port: u16,
@@ -64,8 +66,8 @@ impl<'a> Networks<'a> {
             .filter(|def| used.contains(def.key.as_str()))
             .collect();
         let existing = running.map_or(&[][..], |spec| &spec.networks);
-        let drawn = running.iter().flat_map(|spec| &spec.namespaces).flat_map(|own| &own.published);
-        let free_port = drawn
+        let used_ports = running.iter().flat_map(|spec| &spec.namespaces).flat_map(|own| &own.published);
+        let free_port = used_ports
             .map(|publish| publish.host_port.saturating_add(1))
             .fold(FIRST_EPHEMERAL_PORT, u16::max);
         let mut networks = Networks {
@@ -78,37 +80,37 @@ impl<'a> Networks<'a> {
         };
         let name =
             |def: &NetworkDef| def.name.clone().unwrap_or_else(|| format!("{prefix}_{}", def.key));
-        let mut fix = |def: &&NetworkDef| {
+        let mut preset_subnet = |def: &&NetworkDef| {
             let old = existing
                 .iter()
                 .find(|old| old.name == name(def))
                 .map(|old| (old.subnet, old.prefix));
-            let docker = (name(def) == BRIDGE).then_some((Ipv4Addr::new(172, 17, 0, 0), 16));
+            let bridge_subnet = (name(def) == BRIDGE).then_some((Ipv4Addr::new(172, 17, 0, 0), 16));
             def.subnet
                 .as_ref()
                 .and_then(|text| subnet(text, diagnostics))
                 .or(old)
-                .or(docker)
+                .or(bridge_subnet)
                 .or_else(|| implied_subnet(def, services))
         };
-        let fixed: Vec<Option<(Ipv4Addr, u8)>> = defs.iter().map(&mut fix).collect();
-        report_overlaps(&defs, &fixed, diagnostics);
+        let preset: Vec<Option<(Ipv4Addr, u8)>> = defs.iter().map(&mut preset_subnet).collect();
+        report_overlaps(&defs, &preset, diagnostics);
         let reserved = || {
-            fixed
+            preset
                 .iter()
                 .flatten()
                 .copied()
                 .chain(existing.iter().map(|old| (old.subnet, old.prefix)))
         };
         let mut free = pools().filter(|&pool| !reserved().any(|other| overlap(other, pool)));
-        for (def, fixed) in defs.iter().zip(&fixed) {
-            let Some((subnet, bits)) = fixed.or_else(|| free.next()) else { continue };
-            let usual = Network { name: name(def), subnet, prefix: bits, gateway: next(subnet) };
+        for (def, preset) in defs.iter().zip(&preset) {
+            let Some((subnet, prefix_len)) = preset.or_else(|| free.next()) else { continue };
+            let default_network = Network { name: name(def), subnet, prefix: prefix_len, gateway: next(subnet) };
             // `docker run` names a running network without its gateway.
-            let old = existing.iter().find(|old| def.subnet.is_none() && old.name == usual.name);
+            let old = existing.iter().find(|old| def.subnet.is_none() && old.name == default_network.name);
             networks.add(
                 &def.key,
-                old.cloned().unwrap_or_else(|| configured(usual, def, services, diagnostics)),
+                old.cloned().unwrap_or_else(|| configured(default_network, def, services, diagnostics)),
             );
         }
         networks
@@ -117,9 +119,9 @@ impl<'a> Networks<'a> {
     /// The namespace owned by the running container with this name.
     fn running_namespace(&self, container: &str) -> Option<&'a Namespace> {
         let spec = self.running?;
-        let (ix, own) =
-            spec.containers.iter().enumerate().find(|(_, own)| own.name == container)?;
-        let namespace = spec.namespaces.get(usize::from(own.namespace.0))?;
+        let (ix, candidate) =
+            spec.containers.iter().enumerate().find(|(_, candidate)| candidate.name == container)?;
+        let namespace = spec.namespaces.get(usize::from(candidate.namespace.0))?;
         (usize::from(namespace.owner?.0) == ix).then_some(namespace)
     }
 
@@ -133,7 +135,7 @@ impl<'a> Networks<'a> {
 
     /// Whether the address is in one of the networks.
     pub(super) fn contains(&self, ip: Ipv4Addr) -> bool {
-        self.list.iter().any(|own| ip.to_bits() & mask(own.prefix) == own.subnet.to_bits())
+        self.list.iter().any(|network| ip.to_bits() & mask(network.prefix) == network.subnet.to_bits())
     }
 
     /// Keeps the fixed addresses and host ports of `service` free for it.
@@ -203,14 +205,14 @@ impl<'a> Networks<'a> {
         container: &str,
         number: u16,
     ) -> Vec<Publish> {
-        let before = self.running_namespace(container).map_or(&[][..], |own| &own.published);
+        let old_ports = self.running_namespace(container).map_or(&[][..], |namespace| &namespace.published);
         let mut published = Vec::new();
         for port in &service.ports {
             let Publish { host_port, container_port, .. } = port.publish;
-            let kept = before.iter().find(|old| {
+            let old_port = old_ports.iter().find(|old| {
                 old.container_port == container_port && FIRST_EPHEMERAL_PORT <= old.host_port
             });
-            let host_port = match (host_port, kept) {
+            let host_port = match (host_port, old_port) {
                 (0, Some(old)) => old.host_port,
                 (0, None) => {
                     let next = self.free_port.checked_add(1).unwrap_or(FIRST_EPHEMERAL_PORT);
@@ -227,13 +229,13 @@ impl<'a> Networks<'a> {
     /// A free host port of a range, preferably the one at the container's `number`. If none is left, it is that one.
     fn allocate_host_port(&mut self, port: &PublishedPort, number: u16) -> u16 {
         let Publish { host_ip, host_port: first, .. } = port.publish;
-        let usual = first.saturating_add(number).min(port.last_host_port);
+        let preferred = first.saturating_add(number).min(port.last_host_port);
         let overlaps =
             |ip: Ipv4Addr| ip == host_ip || ip.is_unspecified() || host_ip.is_unspecified();
         let taken = self.host_ports.iter().filter(|it| overlaps(it.host_ip));
         let taken: BTreeSet<u16> = taken.map(|it| it.host_port).gather();
-        let mut candidates = (usual..=port.last_host_port).chain(first..usual);
-        let host_port = candidates.find(|it| !taken.contains(it)).unwrap_or(usual);
+        let mut candidates = (preferred..=port.last_host_port).chain(first..preferred);
+        let host_port = candidates.find(|it| !taken.contains(it)).unwrap_or(preferred);
         self.host_ports.push(Publish { host_port, ..port.publish });
         host_port
     }
@@ -241,17 +243,17 @@ impl<'a> Networks<'a> {
     /// The address that a container has in a network already, or else the next free one.
     fn allocate_address(&mut self, key: &str, container: &str) -> Option<(NetworkIx, Ipv4Addr)> {
         let ix = *self.by_key.get(key)?;
-        let before = self.running_namespace(container);
+        let old_namespace = self.running_namespace(container);
         let (network, taken) = (&self.list[usize::from(ix.0)], &mut self.taken[usize::from(ix.0)]);
-        let addresses = |own: &'a Namespace| own.addresses.iter().map(|(_, ip)| *ip);
-        let kept = before
+        let addresses = |namespace: &'a Namespace| namespace.addresses.iter().map(|(_, ip)| *ip);
+        let old_ip = old_namespace
             .into_iter()
             .flat_map(addresses)
             .find(|ip| is_host_address(network, *ip) && !taken.contains_key(ip));
-        let held: BTreeSet<Ipv4Addr> =
+        let running_ips: BTreeSet<Ipv4Addr> =
             self.running.iter().flat_map(|spec| &spec.namespaces).flat_map(addresses).gather();
-        let mut ip = kept.unwrap_or(next(network.gateway));
-        while kept.is_none() && (taken.contains_key(&ip) || held.contains(&ip)) {
+        let mut ip = old_ip.unwrap_or(next(network.gateway));
+        while old_ip.is_none() && (taken.contains_key(&ip) || running_ips.contains(&ip)) {
             ip = next(ip);
         }
         if !is_host_address(network, ip) {
@@ -285,10 +287,10 @@ fn implied_subnet(def: &NetworkDef, services: &[&ComposeService]) -> Option<(Ipv
     let attachments = services
         .iter()
         .flat_map(|service| &service.networks)
-        .filter(|own| own.network.value == def.key);
+        .filter(|attachment| attachment.network.value == def.key);
     let ip: Ipv4Addr = attachments
         .filter(|_| def.name.is_some())
-        .find_map(|own| own.address.as_ref()?.value.parse().ok())?;
+        .find_map(|attachment| attachment.address.as_ref()?.value.parse().ok())?;
     Some((Ipv4Addr::from_bits(ip.to_bits() & mask(16)), 16))
 }
 
@@ -324,7 +326,7 @@ fn report_duplicate_address(
     );
 }
 
-/// Applies `gateway:` if a container has the usual one's address, and widens the network to cover its routed subnets.
+/// Applies `gateway:` if a container has the default gateway's address, and widens the network to cover its routed subnets.
 fn configured(
     mut network: Network,
     def: &NetworkDef,
@@ -332,7 +334,7 @@ fn configured(
     diagnostics: &mut Diagnostics,
 ) -> Network {
     let attachments = services.iter().flat_map(|service| &service.networks);
-    let mut fixed = attachments.filter_map(|own| own.address.as_ref());
+    let mut fixed = attachments.filter_map(|attachment| attachment.address.as_ref());
     if let Some(gateway) = def.gateway.filter(|ip| is_host_address(&network, *ip))
         && fixed.any(|address| address.value.parse() == Ok(network.gateway))
     {
@@ -366,10 +368,12 @@ fn pools() -> impl Iterator<Item = (Ipv4Addr, u8)> {
     class_b.chain(class_c)
 }
 
+/// The netmask for a prefix length: 16 gives `0xffff_0000`.
 fn mask(bits: u8) -> u32 {
     u32::MAX.checked_shl(32 - u32::from(bits.min(32))).unwrap_or(0)
 }
 
+/// Whether two subnets, each an address and a prefix length, have an address in common.
 fn overlap(a: (Ipv4Addr, u8), b: (Ipv4Addr, u8)) -> bool {
     let mask = mask(a.1.min(b.1));
     a.0.to_bits() & mask == b.0.to_bits() & mask
@@ -389,7 +393,7 @@ fn next(ip: Ipv4Addr) -> Ipv4Addr {
 /// Normalizes `name` to a project name, as Compose does.
 pub(in crate::compose) fn normalized_name(name: &str) -> String {
     let lower = normalize_path(name).unwrap_or_default().to_lowercase();
-    let kept = lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
-    let name: String = kept.skip_while(|c| !c.is_ascii_alphanumeric()).take(64).collect();
+    let allowed = lower.chars().filter(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
+    let name: String = allowed.skip_while(|c| !c.is_ascii_alphanumeric()).take(64).collect();
     if name.is_empty() { "slotlab".into() } else { name }
 }

@@ -27,20 +27,20 @@ pub(super) fn order(
     let index = index(services);
     let mut dependencies: Vec<Vec<usize>> = Vec::new();
     for service in services {
-        let mut before = Vec::new();
-        for wait in &service.depends_on {
-            match index.get(&wait.service.value) {
-                Some(&ix) => before.push(ix),
-                None if !wait.is_required && is_service(project, &wait.service.value) => {}
+        let mut prerequisites = Vec::new();
+        for dependency in &service.depends_on {
+            match index.get(&dependency.service.value) {
+                Some(&ix) => prerequisites.push(ix),
+                None if !dependency.is_required && is_service(project, &dependency.service.value) => {}
                 None => {
-                    let name = [("name", wait.service.value.clone())];
-                    diagnostics.add(&wait.service.at, DiagnosticCode::ServiceMissing, name);
+                    let name = [("name", dependency.service.value.clone())];
+                    diagnostics.add(&dependency.service.at, DiagnosticCode::ServiceMissing, name);
                 }
             }
         }
         let shared = shares_network_of(service).and_then(|name| index.get(name)).copied();
-        before.extend(shared.filter(|ix| !before.contains(ix)));
-        dependencies.push(before);
+        prerequisites.extend(shared.filter(|ix| !prerequisites.contains(ix)));
+        dependencies.push(prerequisites);
     }
     let sequence = sequence(services, &mut dependencies, diagnostics);
     StartOrder { dependencies, sequence }
@@ -68,37 +68,37 @@ enum Mark {
 /// Sorts topologically, without recursion because a file may chain a thousand services.
 fn sequence(
     services: &[&ComposeService],
-    waits: &mut [Vec<usize>],
+    dependencies: &mut [Vec<usize>],
     diagnostics: &mut Diagnostics,
 ) -> Vec<usize> {
-    let mut marks = vec![Mark::New; waits.len()];
-    let mut done = Vec::new();
-    for root in 0..waits.len() {
+    let mut marks = vec![Mark::New; dependencies.len()];
+    let mut sorted = Vec::new();
+    for root in 0..dependencies.len() {
         let mut path = vec![(root, 0)];
         while let Some((service, next)) = path.pop() {
             if next == 0 && marks[service] != Mark::New {
                 continue;
             }
             marks[service] = Mark::Open;
-            match waits[service].get(next).copied() {
+            match dependencies[service].get(next).copied() {
                 None => {
                     marks[service] = Mark::Done;
-                    done.push(service);
+                    sorted.push(service);
                 }
-                Some(before) if marks[before] == Mark::Open => {
+                Some(dependency) if marks[dependency] == Mark::Open => {
                     let name = [("service", services[service].name.clone())];
                     diagnostics.add(&services[service].at, DiagnosticCode::DependencyCycle, name);
-                    waits[service].remove(next);
+                    dependencies[service].remove(next);
                     resume(&mut path, &mut marks, service, next);
                 }
-                Some(before) => {
+                Some(dependency) => {
                     resume(&mut path, &mut marks, service, next + 1);
-                    path.push((before, 0));
+                    path.push((dependency, 0));
                 }
             }
         }
     }
-    done
+    sorted
 }
 
 /// Pushes `service` back on the stack, to continue at its dependency number `next`.

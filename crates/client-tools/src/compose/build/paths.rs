@@ -84,11 +84,11 @@ pub(super) fn mounted(
     configs: &[ConfigDef],
     service: &ComposeService,
 ) -> BTreeMap<String, String> {
-    let (mut found, mut left) = (BTreeMap::new(), MAX_MOUNTED_BYTES);
+    let (mut by_path, mut bytes_left) = (BTreeMap::new(), MAX_MOUNTED_BYTES);
     let mut add = |path: String, text: &str| {
-        if let Some(rest) = left.checked_sub(text.len()) {
-            left = rest;
-            found.insert(path, text.to_owned());
+        if let Some(rest) = bytes_left.checked_sub(text.len()) {
+            bytes_left = rest;
+            by_path.insert(path, text.to_owned());
         }
     };
     for mount in &service.mounts {
@@ -100,9 +100,9 @@ pub(super) fn mounted(
                     continue;
                 }
                 let Some(folder) = normalize_path(source) else { continue };
-                let inside = if folder.is_empty() { folder } else { format!("{folder}/") };
+                let prefix = if folder.is_empty() { folder } else { format!("{folder}/") };
                 for (path, text) in files.iter() {
-                    if let Some(rest) = path.strip_prefix(&inside) {
+                    if let Some(rest) = path.strip_prefix(&prefix) {
                         add(format!("{target}/{rest}"), text);
                     }
                 }
@@ -115,7 +115,7 @@ pub(super) fn mounted(
             MountSource::Volume(_) | MountSource::Anonymous | MountSource::Tmpfs => {}
         }
     }
-    found
+    by_path
 }
 
 fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> PathContents<'a> {
@@ -133,11 +133,11 @@ fn config<'a>(files: &'a Files, configs: &'a [ConfigDef], name: &str) -> PathCon
 /// An identifier for the storage behind `path` in this container. Two containers get the same identifier exactly if
 /// they share that storage.
 pub(super) fn disk(service: &ComposeService, container: &str, path: &str) -> Arc<str> {
-    let own = || format!("{container}:{path}");
-    let place = match covering_mount(service, path) {
-        None => own(),
+    let private_id = || format!("{container}:{path}");
+    let storage_id = match covering_mount(service, path) {
+        None => private_id(),
         Some((mount, rest)) => match &mount.source {
-            MountSource::Anonymous | MountSource::Tmpfs | MountSource::Config(_) => own(),
+            MountSource::Anonymous | MountSource::Tmpfs | MountSource::Config(_) => private_id(),
             MountSource::Volume(name) => format!("volume {name}:{rest}"),
             MountSource::Host(source) => {
                 let whole = format!("{source}{rest}");
@@ -145,5 +145,5 @@ pub(super) fn disk(service: &ComposeService, container: &str, path: &str) -> Arc
             }
         },
     };
-    place.into()
+    storage_id.into()
 }

@@ -17,15 +17,15 @@ const REDIS_PROGRAMS: [&str; 6] =
 
 pub(super) fn check(
     planned: &[PlannedContainer],
-    around: &BuildInputs,
+    inputs: &BuildInputs,
     project: &Project,
     diagnostics: &mut Diagnostics,
 ) {
     for container in planned {
-        let (service, recipe) = (container.service, &container.start_template);
-        let Some(first) = recipe.first_program() else { continue };
+        let (service, template) = (container.service, &container.start_template);
+        let Some(first) = template.first_program() else { continue };
         let path = paths::absolute(service, None, first);
-        let program = match paths::look_up(around.files, &project.configs, service, &path) {
+        let program = match paths::look_up(inputs.files, &project.configs, service, &path) {
             PathContents::File { text, .. } if first.contains('/') => interpreter(text),
             _ => Some(first),
         };
@@ -33,12 +33,12 @@ pub(super) fn check(
             && first.ends_with(".sh")
             && !first.ends_with("/docker-entrypoint.sh")
             && start_errors::is_unchanged_official_image(container)
-            && start_errors::lacks_file(service, around, &path);
+            && start_errors::lacks_file(service, inputs, &path);
         if let Some(program) = program.filter(|it| lacks_script || is_missing(container, it)) {
             let args = vec![
                 ("service", service.name.clone()),
                 ("program", program.to_owned()),
-                ("image", recipe.image.name.clone()),
+                ("image", template.image.name.clone()),
             ];
             diagnostics.report(command_place(service), DiagnosticCode::ProgramMissing, args);
         }

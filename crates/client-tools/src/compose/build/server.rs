@@ -79,7 +79,7 @@ impl PlannedContainer<'_> {
         let version = (ServerVersion::of(if is_fixed { profile.image() } else { image }), profile);
         let mut loaded = LoadedConfig::new(version);
         let mut at = command.clone();
-        let (mut fatal, mut read, mut lacks_config_file) = (None, None, false);
+        let (mut fatal, mut file_read, mut lacks_config_file) = (None, None, false);
         let mut flags = args.as_slice();
         if let Some((path, rest)) = args.split_first().filter(|(first, _)| !first.starts_with('-'))
         {
@@ -90,7 +90,7 @@ impl PlannedContainer<'_> {
                     Some((name, text)) => {
                         at = FilePlace::file(name);
                         loaded = load_config(text, &at, version, find, cache, diagnostics);
-                        read = Some(at.file.clone());
+                        file_read = Some(at.file.clone());
                     }
                     None => {
                         loaded.read_generated(text, command, find, diagnostics);
@@ -101,7 +101,7 @@ impl PlannedContainer<'_> {
                     PathContents::File { text, at: file } => {
                         loaded = load_config(text, &file, version, find, cache, diagnostics);
                         // One that is written into the compose file has no file of its own.
-                        read = (file.line == 0).then(|| file.file.clone());
+                        file_read = (file.line == 0).then(|| file.file.clone());
                         at = file;
                     }
                     // Redis opens the directory, reads nothing, and starts with its defaults.
@@ -154,7 +154,7 @@ impl PlannedContainer<'_> {
         let paths = [folder.clone(), file];
         let folder = paths::disk(self.service, &self.name, &folder).to_string();
         self.server =
-            Some(BuiltServer { server, loaded, at, file: read, folder, paths, lacks_config_file });
+            Some(BuiltServer { server, loaded, at, file: file_read, folder, paths, lacks_config_file });
     }
 
     /// Whether `path` is in a folder of the host that the container cannot write to.
@@ -188,8 +188,8 @@ fn load_config(
         parsed
     };
     // Includes depend on the container's mounts, so such a file is not cached.
-    let includes = text.to_ascii_lowercase().contains("include");
-    let mut loaded = if includes {
+    let has_include = text.to_ascii_lowercase().contains("include");
+    let mut loaded = if has_include {
         read()
     } else {
         cache.files.entry((file.clone(), version)).or_insert_with(read).clone()

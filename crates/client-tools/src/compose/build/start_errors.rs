@@ -26,7 +26,7 @@ const TLS_FILES: &str = "tls-cert-file tls-key-file tls-ca-cert-file tls-client-
 
 pub(super) fn check(
     planned: &[PlannedContainer],
-    around: &BuildInputs,
+    inputs: &BuildInputs,
     diagnostics: &mut Diagnostics,
 ) {
     for container in planned.iter().filter(|it| !it.has_unknown_program) {
@@ -36,10 +36,10 @@ pub(super) fn check(
         }
         let setting = first_error(container, built)
             .or_else(|| out_of_range(built))
-            .or_else(|| tls_error(container, built, around))
+            .or_else(|| tls_error(container, built, inputs))
             .map(|(directive, reason)| (built.place(directive), directive, reason));
         if let Some((at, directive, reason)) =
-            setting.or_else(|| command_error(container, built, around))
+            setting.or_else(|| command_error(container, built, inputs))
         {
             let args = vec![("directive", directive.to_owned()), ("reason", reason)];
             diagnostics.report(at, DiagnosticCode::StartFails, args);
@@ -51,7 +51,7 @@ pub(super) fn check(
 pub(super) fn check_definitions(
     project: &Project,
     services: &[&ComposeService],
-    around: &BuildInputs,
+    inputs: &BuildInputs,
     diagnostics: &mut Diagnostics,
 ) {
     for service in services {
@@ -61,7 +61,7 @@ pub(super) fn check_definitions(
         }
         let is_cut = |name: &str| name.ends_with(':') || name.is_empty() && service.build.is_none();
         if let Some(image) =
-            service.image.as_ref().filter(|it| is_on_disk(around) && is_cut(&it.value))
+            service.image.as_ref().filter(|it| is_on_disk(inputs) && is_cut(&it.value))
         {
             let args = vec![("key", "image".to_owned()), ("example", "redis:7.4".to_owned())];
             diagnostics.report(&image.at, DiagnosticCode::ValueInvalid, args);
@@ -89,7 +89,7 @@ pub(super) fn check_definitions(
             diagnostics.report(&mount.at, DiagnosticCode::DefinitionMissing, args);
             continue;
         };
-        if let Some(file) = definition.file.as_ref().filter(|it| is_missing(around, &it.value)) {
+        if let Some(file) = definition.file.as_ref().filter(|it| is_missing(inputs, &it.value)) {
             let args = vec![("key", section.to_owned()), ("file", file.value.clone())];
             diagnostics.report(&file.at, DiagnosticCode::SourceMissing, args);
         }
@@ -97,14 +97,14 @@ pub(super) fn check_definitions(
 }
 
 /// Only a folder on disk is complete. A link leaves out the files and variables that its run does not read.
-fn is_on_disk(around: &BuildInputs) -> bool {
-    around.env.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME))
+fn is_on_disk(inputs: &BuildInputs) -> bool {
+    inputs.env.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME))
 }
 
 /// Whether the project certainly has no file or folder at this path of the host.
-fn is_missing(around: &BuildInputs, path: &str) -> bool {
-    let exists = |path: String| around.files.iter().any(|it| Path::new(it.0).starts_with(&path));
-    is_on_disk(around) && !is_absolute(path) && normalize_path(path).is_some_and(|it| !exists(it))
+fn is_missing(inputs: &BuildInputs, path: &str) -> bool {
+    let exists = |path: String| inputs.files.iter().any(|it| Path::new(it.0).starts_with(&path));
+    is_on_disk(inputs) && !is_absolute(path) && normalize_path(path).is_some_and(|it| !exists(it))
 }
 
 /// The directive at which the server exits, and what it prints.
@@ -159,7 +159,7 @@ fn out_of_range(built: &BuiltServer) -> Option<(&'static str, String)> {
 fn tls_error(
     container: &PlannedContainer,
     built: &BuiltServer,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
 ) -> Option<(&'static str, String)> {
     let value = |name: &str| {
         built.server.config.get(name).filter(|it| !["", "0", "no"].contains(&it.as_str()))
@@ -177,14 +177,14 @@ fn tls_error(
     }
     TLS_FILES
         .split(' ')
-        .find_map(|name| Some((name, missing_file(container, built, around, &value(name)?)?)))
+        .find_map(|name| Some((name, missing_file(container, built, inputs, &value(name)?)?)))
 }
 
 /// A `rename-command` or `loadmodule` at which the server exits.
 fn command_error<'a>(
     container: &PlannedContainer,
     built: &'a BuiltServer,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
 ) -> Option<(&'a FilePlace, &'static str, String)> {
     if let Some((at, reason)) =
         built.loaded.refused_rename().filter(|_| is_official_image(container))
@@ -194,7 +194,7 @@ fn command_error<'a>(
     // A name without a folder is looked up among the system's libraries.
     let mut modules = built.loaded.modules.iter().filter(|it| it.0.contains('/'));
     modules.find_map(|(file, at)| {
-        Some((at, "loadmodule", missing_file(container, built, around, file)?))
+        Some((at, "loadmodule", missing_file(container, built, inputs, file)?))
     })
 }
 
@@ -202,24 +202,24 @@ fn command_error<'a>(
 fn missing_file(
     container: &PlannedContainer,
     built: &BuiltServer,
-    around: &BuildInputs,
+    inputs: &BuildInputs,
     file: &str,
 ) -> Option<String> {
     let path = paths::absolute(container.service, Some(&built.paths[0]), file);
-    (starts_on_official_files(container) && lacks_file(container.service, around, &path))
+    (starts_on_official_files(container) && lacks_file(container.service, inputs, &path))
         .then(|| format!("{path}: No such file or directory"))
 }
 
 /// Whether neither an official image nor a mount of the service can have a certificate, module or script at `path`.
-pub(super) fn lacks_file(service: &ComposeService, around: &BuildInputs, path: &str) -> bool {
+pub(super) fn lacks_file(service: &ComposeService, inputs: &BuildInputs, path: &str) -> bool {
     const IN_IMAGE: &str = "/usr/local/lib /usr/lib/ssl /usr/share /etc/ssl/certs \
         /etc/ssl/cert.pem /proc /dev /var/run";
     if let Some((mount, rest)) = paths::covering_mount(service, path) {
         let MountSource::Host(source) = &mount.source else { return false };
         let file = format!("{source}{rest}");
         // A folder without known files may be generated before the start, or be one that is not read, like `target`.
-        return file.rsplit_once('/').is_some_and(|(folder, _)| !is_missing(around, folder))
-            && is_missing(around, &file)
+        return file.rsplit_once('/').is_some_and(|(folder, _)| !is_missing(inputs, folder))
+            && is_missing(inputs, &file)
             && !paths::may_be_provided(service, path);
     }
     // `/var/run` is a link to `/run`.
@@ -248,6 +248,7 @@ pub(super) fn starts_on_official_files(container: &PlannedContainer) -> bool {
         && container.start_template.runs_server_directly()
 }
 
+/// Whether the official image, a mount or the working directory may provide this folder.
 fn may_exist(container: &PlannedContainer, folder: &str) -> bool {
     let (service, folder_path) = (container.service, Path::new(folder));
     let targets = service.mounts.iter().map(|it| &it.target).chain(&service.working_dir);

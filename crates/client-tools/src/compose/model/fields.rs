@@ -46,11 +46,11 @@ pub(super) fn text(
 
 /// The scalar under `key` of a mapping.
 pub(super) fn field(
-    of: &YamlValue,
+    mapping: &YamlValue,
     key: &str,
     diagnostics: &mut Diagnostics,
 ) -> Option<LocatedText> {
-    text(of.get(key)?, key, diagnostics)
+    text(mapping.get(key)?, key, diagnostics)
 }
 
 /// A list of scalars, or one scalar.
@@ -81,11 +81,11 @@ pub(super) fn pairs(
             .iter()
             .map(|entry| {
                 let value = text(&entry.value, key, diagnostics).map(|text| text.value);
-                let typed = value
+                let normalized = value
                     .as_deref()
                     .filter(|_| entry.value.style == YamlStyle::Plain)
                     .and_then(normalize_scalar);
-                (entry.key.to_string(), typed.or(value))
+                (entry.key.to_string(), normalized.or(value))
             })
             .collect(),
         YamlKind::List(_) => texts(value, key, diagnostics)
@@ -135,11 +135,11 @@ pub(super) fn command(
     let at = value.at.clone();
     let words = match &value.kind {
         YamlKind::Scalar(line) => {
-            let Some((words, cut)) = split::command(line) else {
+            let Some((words, operator)) = split::command(line) else {
                 report_wrong_type(&at, key, "closed-quotes", diagnostics);
                 return None;
             };
-            if let Some(sign) = cut {
+            if let Some(sign) = operator {
                 diagnostics.add(&at, DiagnosticCode::CommandCut, [("sign", sign.to_string())]);
             }
             words

@@ -95,11 +95,11 @@ fn parse_short(text: &LocatedText) -> Option<Range> {
     };
     let host = if host.is_empty() || host == "0" { None } else { Some(range(host)?) };
     let container = range(container)?;
-    let fits =
+    let sizes_match =
         container.0 == container.1 || host.is_none_or(|(a, b)| b - a == container.1 - container.0);
     let protocol = protocol.to_lowercase();
-    let known = matches!(protocol.as_str(), "tcp" | "udp" | "sctp");
-    (fits && known).then_some(Range {
+    let is_known_protocol = matches!(protocol.as_str(), "tcp" | "udp" | "sctp");
+    (sizes_match && is_known_protocol).then_some(Range {
         host_ip: host_ip(ip)?,
         host,
         container,

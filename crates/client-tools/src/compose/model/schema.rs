@@ -100,13 +100,13 @@ fn check_children(
     refused: &[FilePlace],
     diagnostics: &mut Diagnostics,
 ) {
-    let has = |words: &str, word: &str| words.split(' ').any(|it| it == word);
+    let has_word = |words: &str, word: &str| words.split(' ').any(|it| it == word);
     let children: Vec<(&str, &FilePlace, &YamlValue)> = match &parent.kind {
         YamlKind::Map(entries) => entries.iter().map(|it| (&*it.key, &it.at, &it.value)).collect(),
         YamlKind::List(items) => items.iter().map(|it| ("-", &it.at, it)).collect(),
         YamlKind::Null | YamlKind::Scalar(_) => return,
     };
-    let rows: Vec<_> = KEYS.iter().filter(|row| has(row.0, path)).collect();
+    let rows: Vec<_> = KEYS.iter().filter(|row| has_word(row.0, path)).collect();
     for key in REQUIRED.iter().filter(|it| it.0 == path).flat_map(|it| it.1.split(' ')) {
         if parent.get(key).is_none() {
             let args = vec![("key", name.to_owned()), ("name", key.to_owned())];
@@ -115,7 +115,7 @@ fn check_children(
     }
     for (key, at, value) in children.into_iter().filter(|it| !it.0.starts_with("x-")) {
         let Some((_, types, keys)) =
-            rows.iter().find(|row| has(row.2, key) || row.2 == "*" && key != "-")
+            rows.iter().find(|row| has_word(row.2, key) || row.2 == "*" && key != "-")
         else {
             if key != "-" && rows.iter().any(|row| row.2 != "-") {
                 diagnostics.add(at, DiagnosticCode::UnknownKey, [("key", key.into())]);

@@ -173,22 +173,22 @@ impl ComposeService {
 
 /// Parses the value under `key` with `read`. A missing key gives an empty list.
 fn list<T>(
-    of: &YamlValue,
+    mapping: &YamlValue,
     key: &str,
     diagnostics: &mut Diagnostics,
     read: impl FnOnce(&YamlValue, &mut Diagnostics) -> Vec<T>,
 ) -> Vec<T> {
-    of.get(key).map(|value| read(value, diagnostics)).unwrap_or_default()
+    mapping.get(key).map(|value| read(value, diagnostics)).unwrap_or_default()
 }
 
-fn command(of: &YamlValue, key: &str, diagnostics: &mut Diagnostics) -> Option<CommandWords> {
-    fields::command(of.get(key)?, key, diagnostics)
+fn command(mapping: &YamlValue, key: &str, diagnostics: &mut Diagnostics) -> Option<CommandWords> {
+    fields::command(mapping.get(key)?, key, diagnostics)
 }
 
 /// A folder, or a mapping with `context:`.
 fn build(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Build> {
     let at = value.at.clone();
-    let here = || LocatedText { value: ".".into(), at: at.clone() };
+    let current_folder = || LocatedText { value: ".".into(), at: at.clone() };
     if value.map().is_none() {
         let context = text(value, "build", diagnostics)?;
         let (dockerfile, inline, target) = (None, None, None);
@@ -196,7 +196,7 @@ fn build(value: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Build> {
     }
     let mut part = |key: &str| field(value, key, diagnostics);
     let (context, dockerfile) = (
-        part("context").or_else(|| part(DEFAULT_CONTEXT)).unwrap_or_else(here),
+        part("context").or_else(|| part(DEFAULT_CONTEXT)).unwrap_or_else(current_folder),
         part("dockerfile"),
     );
     let (inline, target) = (part("dockerfile_inline"), part("target"));
@@ -321,11 +321,11 @@ fn low_file_limit(entry: &YamlEntry) -> Option<LocatedText> {
 }
 
 fn lifecycle_key(entry: &YamlEntry) -> Option<LocatedText> {
-    let matters = match &*entry.key {
+    let is_unsimulated = match &*entry.key {
         "stop_signal" => !matches!(entry.value.text()?.trim_start_matches("SIG"), "TERM" | "INT"),
         key => ["post_start", "pre_start", "pre_stop", "volumes_from"].contains(&key),
     };
-    matters.then(|| LocatedText { value: entry.key.to_string(), at: entry.at.clone() })
+    is_unsimulated.then(|| LocatedText { value: entry.key.to_string(), at: entry.at.clone() })
 }
 
 /// `deploy.restart_policy` as a value of `restart:`, which it overrides. Compose ignores its delay and window.
@@ -347,7 +347,7 @@ fn policy(text: &LocatedText, diagnostics: &mut Diagnostics) -> Restart {
         ("no" | "false", Ok(0)) => Restart::No,
         ("always", Ok(0)) => Restart::Always,
         ("unless-stopped", Ok(0)) => Restart::UnlessStopped,
-        ("on-failure", Ok(most)) => Restart::OnFailure(most),
+        ("on-failure", Ok(max_retries)) => Restart::OnFailure(max_retries),
         _ => {
             report_wrong_type(&text.at, "restart", "restart-policy", diagnostics);
             Restart::No

@@ -1,7 +1,7 @@
 //! Splits a shell line into words and operators, expanding variables.
 //!
 //! It handles quotes, escapes, `$NAME`, `${NAME}`, `${NAME:-word}`, comments and redirections. Command substitution and
-//! here-documents are not supported and only set `unclear`.
+//! here-documents are not supported and only set `has_unknown_syntax`.
 
 use crate::compose::env::{Env, name_len};
 use std::iter::Peekable;
@@ -103,13 +103,13 @@ impl Lexer<'_> {
 
     /// Starts a redirection. A number before `>` is a file descriptor, not a word.
     fn redirect(&mut self, c: char) {
-        let stream = |word: &String| word.chars().all(|c| c.is_ascii_digit());
-        if self.word.as_ref().is_some_and(stream) {
+        let is_descriptor = |word: &String| word.chars().all(|c| c.is_ascii_digit());
+        if self.word.as_ref().is_some_and(is_descriptor) {
             self.word = None;
         }
         self.end_word();
-        let twice = self.chars.next_if_eq(&c).is_some();
-        self.out.has_unknown_syntax |= twice && c == '<';
+        let is_doubled = self.chars.next_if_eq(&c).is_some();
+        self.out.has_unknown_syntax |= is_doubled && c == '<';
         self.expects_redirect_target = true;
     }
 
@@ -141,9 +141,9 @@ impl Lexer<'_> {
                 self.chars.next();
                 let inside: String = self.chars.by_ref().take_while(|&c| c != '}').collect();
                 let (name, tail) = inside.split_at(name_len(&inside));
-                let otherwise = tail.trim_start_matches(':').strip_prefix('-').unwrap_or("");
+                let fallback = tail.trim_start_matches(':').strip_prefix('-').unwrap_or("");
                 let value = self.env.get(name).filter(|value| !value.is_empty());
-                let value = value.unwrap_or(otherwise).to_string();
+                let value = value.unwrap_or(fallback).to_string();
                 self.push_str(&value);
             }
             Some('?' | '#' | '@' | '*' | '$' | '!' | '0'..='9') => {
@@ -164,14 +164,14 @@ impl Lexer<'_> {
 
     fn substitution(&mut self) {
         self.out.has_unknown_syntax = true;
-        let mut open = 0;
+        let mut depth = 0;
         for c in self.chars.by_ref() {
             match c {
-                '(' => open += 1,
-                ')' => open -= 1,
+                '(' => depth += 1,
+                ')' => depth -= 1,
                 _ => {}
             }
-            if open == 0 {
+            if depth == 0 {
                 break;
             }
         }

@@ -40,11 +40,11 @@ impl Loader<'_> {
             return root.clone();
         };
         let bases = Bases::of(root, file);
-        let whole = services.entries().iter().map(|entry| {
+        let resolved = services.entries().iter().map(|entry| {
             let value = self.resolve_service(entry, &bases, scope);
             YamlEntry { value, ..entry.clone() }
         });
-        root.with("services", services.with_entries(whole.collect()))
+        root.with("services", services.with_entries(resolved.collect()))
     }
 
     /// Merges a service over its chain of base services. It avoids recursion, because a file may chain ten thousand
@@ -59,23 +59,23 @@ impl Loader<'_> {
         let mut chain: Vec<(ExtendedService, YamlValue)> = Vec::new();
         let mut seen: BTreeSet<ExtendedService> = BTreeSet::new();
         let mut value = loop {
-            let step = (scope.number, bases.file.clone(), entry.key.clone());
-            if let Some(whole) = self.resolved_services.get(&step) {
-                break whole.clone();
+            let service_key = (scope.number, bases.file.clone(), entry.key.clone());
+            if let Some(resolved) = self.resolved_services.get(&service_key) {
+                break resolved.clone();
             }
             let Some(extends) = entry.value.get("extends") else { break entry.value };
-            let own = entry.value.without("extends");
-            if !seen.insert(step.clone()) {
+            let own_settings = entry.value.without("extends");
+            if !seen.insert(service_key.clone()) {
                 self.report_cycle(&extends.at, &entry.key);
-                break own;
+                break own_settings;
             }
-            let Some(next) = self.base(extends, &bases, scope) else { break own };
-            chain.push((step, own));
+            let Some(next) = self.base(extends, &bases, scope) else { break own_settings };
+            chain.push((service_key, own_settings));
             (entry, bases) = next;
         };
-        for (step, own) in chain.into_iter().rev() {
-            value = self.merge(&value, &own, &mut vec!["services", &step.2]);
-            self.resolved_services.insert(step, value.clone());
+        for (service_key, own_settings) in chain.into_iter().rev() {
+            value = self.merge(&value, &own_settings, &mut vec!["services", &service_key.2]);
+            self.resolved_services.insert(service_key, value.clone());
         }
         value
     }
@@ -84,7 +84,7 @@ impl Loader<'_> {
     fn base(
         &mut self,
         extends: &YamlValue,
-        here: &Bases,
+        same_file: &Bases,
         scope: &mut Scope<'_>,
     ) -> Option<(YamlEntry, Bases)> {
         let field = |key: &str| extends.get(key).and_then(YamlValue::text);
@@ -94,7 +94,7 @@ impl Loader<'_> {
             return None;
         };
         let bases = match field("file") {
-            None => here.clone(),
+            None => same_file.clone(),
             Some(path) => self.bases(path, &extends.at, scope)?,
         };
         let found = bases.services.get(name).cloned();

@@ -24,8 +24,8 @@ impl Loader<'_> {
         for item in include.items() {
             let Some(imported) = self.import(item, scope, trail) else { continue };
             for key in RESOURCES {
-                if let Some(theirs) = imported.get(key) {
-                    root = self.merge_section(&root, key, theirs);
+                if let Some(imported_section) = imported.get(key) {
+                    root = self.merge_section(&root, key, imported_section);
                 }
             }
         }
@@ -51,8 +51,8 @@ impl Loader<'_> {
                 None => self.report_missing(&path.at, "include", text),
             }
         }
-        let own = relocate::folder(found.first()?);
-        let dir = item.get("project_directory").and_then(YamlValue::text).unwrap_or(own);
+        let file_folder = relocate::folder(found.first()?);
+        let dir = item.get("project_directory").and_then(YamlValue::text).unwrap_or(file_folder);
         let dir = normalize_path(dir).unwrap_or_default();
         let mut env = scope.env.clone();
         self.variables(item, &dir, &mut env);
@@ -64,38 +64,38 @@ impl Loader<'_> {
     /// Reads the included project's env files. Variables that are already set keep their values.
     fn variables(&mut self, item: &YamlValue, dir: &str, env: &mut Env) {
         let outer = env.clone();
-        let own = item.with_text(&format!("./{dir}/.env"));
-        let named = item.get("env_file");
-        for file in named.unwrap_or(&own).items() {
+        let default_file = item.with_text(&format!("./{dir}/.env"));
+        let env_files = item.get("env_file");
+        for file in env_files.unwrap_or(&default_file).items() {
             let path = file.text().unwrap_or_default();
             match self.files.get_key_value(path) {
                 Some((name, text)) => env.read(name, text, &outer, self.diagnostics),
-                None if named.is_some() => self.report_missing(&file.at, "env_file", path),
+                None if env_files.is_some() => self.report_missing(&file.at, "env_file", path),
                 None => {}
             }
         }
         env.set_all(&outer);
     }
 
-    /// Adds the entries of `theirs` to the section `key` of `root`. If both have a name, the entry of `root` is merged
+    /// Adds the entries of `imported_section` to the section `key` of `root`. If both have a name, the entry of `root` is merged
     /// over the other.
-    fn merge_section(&mut self, root: &YamlValue, key: &str, theirs: &YamlValue) -> YamlValue {
-        let Some(ours) = root.get(key) else { return root.with(key, theirs.clone()) };
-        if !self.charge_copies(ours.entries().len() + theirs.entries().len(), theirs) {
+    fn merge_section(&mut self, root: &YamlValue, key: &str, imported_section: &YamlValue) -> YamlValue {
+        let Some(own_section) = root.get(key) else { return root.with(key, imported_section.clone()) };
+        if !self.charge_copies(own_section.entries().len() + imported_section.entries().len(), imported_section) {
             return root.clone();
         }
-        let mut entries = ours.entries().to_vec();
+        let mut entries = own_section.entries().to_vec();
         let index: BTreeMap<&str, usize> =
-            ours.entries().iter().enumerate().map(|(at, entry)| (&*entry.key, at)).gather();
-        for entry in theirs.entries() {
+            own_section.entries().iter().enumerate().map(|(at, entry)| (&*entry.key, at)).gather();
+        for entry in imported_section.entries() {
             match index.get(&*entry.key) {
                 None => entries.push(entry.clone()),
                 Some(&at) => {
-                    let own = &ours.entries()[at].value;
+                    let own = &own_section.entries()[at].value;
                     entries[at].value = self.merge(&entry.value, own, &mut vec![key, &entry.key]);
                 }
             }
         }
-        root.with(key, ours.with_entries(entries))
+        root.with(key, own_section.with_entries(entries))
     }
 }

@@ -72,15 +72,15 @@ impl Loader<'_> {
         match rule(path) {
             Rule::Replace => over.clone(),
             Rule::Hosts => {
-                let joined = |entry: &YamlEntry| {
+                let host_item = |entry: &YamlEntry| {
                     entry.value.with_text(&format!(
                         "{}={}",
                         entry.key,
                         entry.value.text().unwrap_or_default()
                     ))
                 };
-                let items = [base, over].into_iter().flat_map(|own| {
-                    own.items().iter().cloned().chain(own.entries().iter().map(joined))
+                let items = [base, over].into_iter().flat_map(|side| {
+                    side.items().iter().cloned().chain(side.entries().iter().map(host_item))
                 });
                 let items: Vec<YamlValue> = items.collect();
                 self.charge_copies(items.len(), over);
@@ -173,7 +173,7 @@ fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
         return value.with("context", value.clone());
     }
     let YamlKind::List(items) = &value.kind else { return value.clone() };
-    let waits = path.last() == Some(&"depends_on");
+    let is_depends_on = path.last() == Some(&"depends_on");
     let entry = |item: &YamlValue| {
         let (key, text) = match item.text()?.split_once('=') {
             Some((key, text)) => (key, Some(text)),
@@ -184,7 +184,7 @@ fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
         let value = match text {
             Some(text) => null.with_text(text),
             // The short syntax means `service_started`, which overrides an earlier condition.
-            None if waits => null.with("condition", item.with_text("service_started")),
+            None if is_depends_on => null.with("condition", item.with_text("service_started")),
             None => null,
         };
         Some(YamlEntry { key: key.into(), at: item.at.clone(), value })
@@ -194,21 +194,21 @@ fn as_mapping(value: &YamlValue, path: &[&str]) -> YamlValue {
 
 /// Removes duplicates. An item replaces an earlier one with the same key, in that one's position.
 fn deduplicate<'a>(items: impl Iterator<Item = &'a YamlValue>, path: &[&str]) -> Vec<YamlValue> {
-    let mut places: BTreeMap<String, usize> = BTreeMap::new();
-    let mut kept: Vec<YamlValue> = Vec::new();
+    let mut index_by_key: BTreeMap<String, usize> = BTreeMap::new();
+    let mut unique: Vec<YamlValue> = Vec::new();
     for item in items {
         match item_key(item, path.last().copied().unwrap_or_default()) {
-            Some(place) => match places.get(&place) {
-                Some(&at) => kept[at] = item.clone(),
+            Some(key) => match index_by_key.get(&key) {
+                Some(&at) => unique[at] = item.clone(),
                 None => {
-                    places.insert(place, kept.len());
-                    kept.push(item.clone());
+                    index_by_key.insert(key, unique.len());
+                    unique.push(item.clone());
                 }
             },
-            None => kept.push(item.clone()),
+            None => unique.push(item.clone()),
         }
     }
-    kept
+    unique
 }
 
 /// The key that identifies a list item, such as its mount point, file or port.

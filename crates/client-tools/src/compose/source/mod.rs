@@ -107,21 +107,21 @@ fn main_files(
         return both.map(str::to_owned).collect();
     };
     // A Windows path contains a colon, so prefer a semicolon as the separator if there is one.
-    let between = if listed.contains(';') { ";" } else { ":" };
-    let between =
-        env.get("COMPOSE_PATH_SEPARATOR").filter(|sep| !sep.is_empty()).unwrap_or(between);
-    let is_there = |path: &String| {
-        let there = files.get(path).is_some();
-        if !there {
+    let separator = if listed.contains(';') { ";" } else { ":" };
+    let separator =
+        env.get("COMPOSE_PATH_SEPARATOR").filter(|sep| !sep.is_empty()).unwrap_or(separator);
+    let check_exists = |path: &String| {
+        let exists = files.get(path).is_some();
+        if !exists {
             let args = [("key", "COMPOSE_FILE".into()), ("file", path.clone())];
             diagnostics.add(&env.place("COMPOSE_FILE"), DiagnosticCode::SourceMissing, args);
         }
-        there
+        exists
     };
     listed
-        .split(between)
+        .split(separator)
         .map(|path| host.to_project_path(path, files).unwrap_or_else(|| path.to_owned()))
-        .filter(is_there)
+        .filter(check_exists)
         .collect()
 }
 

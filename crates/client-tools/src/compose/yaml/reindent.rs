@@ -24,28 +24,28 @@ impl Reindented {
 
 /// Indents the lines that are too far to the left.
 pub(super) fn reindent(text: &str) -> Reindented {
-    let mut moved = Reindented { text: String::with_capacity(text.len()), ..Reindented::default() };
+    let mut result = Reindented { text: String::with_capacity(text.len()), ..Reindented::default() };
     let mut open = OpenConstructs::default();
     for line in text.split_inclusive('\n') {
         let indent = line.len() - line.trim_start_matches(' ').len();
-        let blank = line.trim().is_empty();
-        let is_text = open.text.is_some_and(|text| blank || text < indent);
-        let wanted = open.quote.map(|(_, column)| column).or(open.brackets.last().copied());
-        let margin = match wanted {
-            Some(column) if !blank && !is_text => (column + 1).saturating_sub(indent),
+        let is_blank = line.trim().is_empty();
+        let is_text = open.text.is_some_and(|text| is_blank || text < indent);
+        let open_column = open.quote.map(|(_, column)| column).or(open.brackets.last().copied());
+        let margin = match open_column {
+            Some(column) if !is_blank && !is_text => (column + 1).saturating_sub(indent),
             _ => 0,
         };
-        moved.margins.push(margin);
-        moved.indents.push(indent);
-        if is_text || blank {
-            moved.text += line;
+        result.margins.push(margin);
+        result.indents.push(indent);
+        if is_text || is_blank {
+            result.text += line;
             continue;
         }
         open.text = None;
-        moved.text.extend(std::iter::repeat_n(' ', margin));
-        open.read(line, margin, &mut moved.text);
+        result.text.extend(std::iter::repeat_n(' ', margin));
+        open.read(line, margin, &mut result.text);
     }
-    moved
+    result
 }
 
 /// The brackets, quote and block scalar that are still open at the end of a line.
@@ -63,8 +63,8 @@ impl OpenConstructs {
     /// Copies a line to `out`, tracking the constructs that open and close in it.
     fn read(&mut self, line: &str, margin: usize, out: &mut String) {
         // Only where a value may begin do quotes and brackets mean anything.
-        let mut begins = true;
-        let (mut before, mut escaped, mut named) = (' ', false, false);
+        let mut at_value_start = true;
+        let (mut previous, mut escaped, mut after_anchor) = (' ', false, false);
         let (mut key, mut dash) = (None, None);
         let mut letters = line.char_indices().enumerate().peekable();
         while let Some((at, (start, letter))) = letters.next() {
@@ -77,44 +77,44 @@ impl OpenConstructs {
                     escaped = true;
                 } else if letter == quote {
                     self.quote = None;
-                    (begins, before) = (false, quote);
+                    (at_value_start, previous) = (false, quote);
                 }
                 continue;
             }
-            if letter == '#' && before.is_whitespace() {
+            if letter == '#' && previous.is_whitespace() {
                 out.push_str(&line[start..]);
                 return;
             }
             if letter.is_whitespace() {
-                begins |= before == ':';
+                at_value_start |= previous == ':';
                 // An anchor or a tag is followed by its value.
-                begins |= std::mem::take(&mut named);
-                let first = out.ends_with('\n') || before == ' ' && key.is_none();
-                out.push(if letter == '\t' && begins && !first { ' ' } else { letter });
-                before = letter;
+                at_value_start |= std::mem::take(&mut after_anchor);
+                let is_indentation = out.ends_with('\n') || previous == ' ' && key.is_none();
+                out.push(if letter == '\t' && at_value_start && !is_indentation { ' ' } else { letter });
+                previous = letter;
                 continue;
             }
             out.push(letter);
-            let flow = !self.brackets.is_empty();
+            let in_flow = !self.brackets.is_empty();
             let next = letters.peek().map_or('\n', |(_, (_, next))| *next);
-            let item = begins && letter == '-' && next.is_whitespace() && !flow;
+            let is_item = at_value_start && letter == '-' && next.is_whitespace() && !in_flow;
             match letter {
-                _ if item => dash = Some(column),
-                '"' | '\'' if begins => self.quote = Some((letter, column)),
-                '[' | '{' if begins => self.brackets.push(column),
-                ']' | '}' if flow => _ = self.brackets.pop(),
-                '&' | '!' if begins => named = true,
-                '|' | '>' if begins && !flow && is_header(&line[start..]) => {
+                _ if is_item => dash = Some(column),
+                '"' | '\'' if at_value_start => self.quote = Some((letter, column)),
+                '[' | '{' if at_value_start => self.brackets.push(column),
+                ']' | '}' if in_flow => _ = self.brackets.pop(),
+                '&' | '!' if at_value_start => after_anchor = true,
+                '|' | '>' if at_value_start && !in_flow && is_header(&line[start..]) => {
                     self.text = key.or(dash);
                 }
                 _ => {}
             }
-            if !item && key.is_none() {
+            if !is_item && key.is_none() {
                 key = Some(column);
             }
             let opens = matches!(letter, '[' | '{') && self.brackets.last() == Some(&column);
-            begins = item || opens || flow && letter == ',';
-            before = letter;
+            at_value_start = is_item || opens || in_flow && letter == ',';
+            previous = letter;
         }
     }
 }

@@ -73,11 +73,12 @@ pub(super) fn tokens(mut rest: &str, max: usize) -> Option<Vec<Token<'_>>> {
     Some(tokens)
 }
 
+/// The keyword, function or name at the start of the text, and its length in bytes.
 fn word(text: &str) -> Option<(Token<'_>, usize)> {
     let len = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(text.len());
     let (name, after) = text.split_at(len);
-    let among = |list: &'static str| list.split(' ').find(|it| *it == name);
-    let token = among(KEYWORDS).map(Token::Symbol).or(among(FUNCTIONS).map(Token::Function));
+    let find_in = |list: &'static str| list.split(' ').find(|it| *it == name);
+    let token = find_in(KEYWORDS).map(Token::Symbol).or(find_in(FUNCTIONS).map(Token::Function));
     let is_variable = !is_reserved(name) && !after.starts_with('(');
     Some((token.or(is_variable.then_some(Token::Name(name)))?, len))
 }

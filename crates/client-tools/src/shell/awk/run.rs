@@ -50,17 +50,17 @@ impl<'a, 'b> Interpreter<'a, 'b> {
     }
 
     pub(super) fn run(&mut self, rules: &[Rule], operands: &[&str]) -> ToolResult {
-        let only_begins = rules.iter().all(|rule| matches!(rule.pattern, Pattern::Begin));
-        if self.run_special(rules, true)? && !only_begins {
+        let has_only_begin = rules.iter().all(|rule| matches!(rule.pattern, Pattern::Begin));
+        if self.run_special(rules, true)? && !has_only_begin {
             self.run_files(rules, operands)?;
         }
         self.run_special(rules, false).map(drop)
     }
 
     /// Runs the BEGIN or the END rules; false after `exit`.
-    fn run_special(&mut self, rules: &[Rule], begin: bool) -> ToolResult<bool> {
+    fn run_special(&mut self, rules: &[Rule], is_begin: bool) -> ToolResult<bool> {
         for rule in rules {
-            if let (Pattern::Begin, true) | (Pattern::End, false) = (&rule.pattern, begin) {
+            if let (Pattern::Begin, true) | (Pattern::End, false) = (&rule.pattern, is_begin) {
                 match self.execute(&rule.action)? {
                     Control::Exit => return Ok(false),
                     control => require(control == Control::Normal)?,
@@ -143,8 +143,8 @@ impl<'a, 'b> Interpreter<'a, 'b> {
                 };
                 self.tool.print_to(*to_stderr, &text)?;
             }
-            Statement::Block(all) => {
-                for statement in all {
+            Statement::Block(statements) => {
+                for statement in statements {
                     let control = self.execute(statement)?;
                     if control != Control::Normal {
                         return Ok(control);
@@ -212,8 +212,8 @@ impl<'a, 'b> Interpreter<'a, 'b> {
     }
 
     /// The values, with that of the variable `separator` between them.
-    fn join(&mut self, all: &[Expr], separator: &str) -> ToolResult<String> {
-        let values = all.iter().map(|expr| self.eval(expr)).collect::<ToolResult<_>>()?;
+    fn join(&mut self, exprs: &[Expr], separator: &str) -> ToolResult<String> {
+        let values = exprs.iter().map(|expr| self.eval(expr)).collect::<ToolResult<_>>()?;
         self.join_values(values, separator)
     }
 

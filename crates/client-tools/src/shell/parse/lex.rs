@@ -80,14 +80,14 @@ impl Lexer {
         self.position += 1;
         self.text.get(self.position - 1).copied()
     }
-    pub(super) fn starts_with(&self, with: &str) -> bool {
+    pub(super) fn starts_with(&self, prefix: &str) -> bool {
         let rest = self.text.get(self.position..).unwrap_or_default();
-        with.chars().count() <= rest.len() && with.chars().zip(rest).all(|(a, b)| a == *b)
+        prefix.chars().count() <= rest.len() && prefix.chars().zip(rest).all(|(a, b)| a == *b)
     }
-    fn eat(&mut self, with: &str) -> bool {
-        let there = self.starts_with(with);
-        self.position += if there { with.chars().count() } else { 0 };
-        there
+    fn eat(&mut self, prefix: &str) -> bool {
+        let is_next = self.starts_with(prefix);
+        self.position += if is_next { prefix.chars().count() } else { 0 };
+        is_next
     }
     /// Increases the nesting depth, and fails at the limit.
     pub(super) fn enter(&mut self) -> Result<(), SyntaxError> {
@@ -225,9 +225,9 @@ impl Lexer {
     }
 
     /// Reads the expansion after a `$` or an opening backtick.
-    fn expansion(&mut self, sign: char, word: &mut Word, quoted: bool) -> Result<(), SyntaxError> {
+    fn expansion(&mut self, opener: char, word: &mut Word, quoted: bool) -> Result<(), SyntaxError> {
         self.enter()?;
-        let part = if sign == '`' {
+        let part = if opener == '`' {
             WordPart::CommandSubstitution { list: self.backticks()?, quoted }
         } else if self.eat("((") {
             WordPart::Arithmetic { word: self.arithmetic()?, quoted }
@@ -266,13 +266,13 @@ impl Lexer {
     /// Up to `))`, with parentheses inside.
     pub(super) fn arithmetic(&mut self) -> Result<Word, SyntaxError> {
         let mut word = Word::default();
-        let mut open = 0;
+        let mut open_parens = 0;
         loop {
-            if open == 0 && self.eat("))") {
+            if open_parens == 0 && self.eat("))") {
                 return Ok(word);
             }
             let letter = self.peek().ok_or(SyntaxError)?;
-            open += i32::from(letter == '(') - i32::from(letter == ')');
+            open_parens += i32::from(letter == '(') - i32::from(letter == ')');
             match letter {
                 '"' | '\'' => self.position += 1,
                 _ => self.double_quoted_char(letter, &mut word)?,
@@ -280,7 +280,7 @@ impl Lexer {
         }
     }
 
-    /// The name of a variable: letters and digits, or one special sign.
+    /// The name of a variable: letters and digits, or one special character, such as `?` or `1`.
     fn name(&mut self) -> String {
         let mut name = String::new();
         match self.peek() {
@@ -388,9 +388,9 @@ impl Lexer {
 
     /// Reads the body of the here-document whose delimiter comes next. `indented` strips leading tabs, as `<<-` does.
     pub(super) fn here_document(&mut self, indented: bool) -> Result<Word, SyntaxError> {
-        let ShellToken::Word(end) = self.token()? else { return Err(SyntaxError) };
-        let raw = end.0.iter().any(|part| matches!(part, WordPart::Text { quoted: true, .. }));
-        let end: String = end
+        let ShellToken::Word(delimiter) = self.token()? else { return Err(SyntaxError) };
+        let is_literal = delimiter.0.iter().any(|part| matches!(part, WordPart::Text { quoted: true, .. }));
+        let delimiter: String = delimiter
             .0
             .iter()
             .map(|part| match part {
@@ -398,20 +398,20 @@ impl Lexer {
                 _ => "",
             })
             .collect();
-        let Some(line) = (self.position..self.text.len()).find(|&at| self.text[at] == '\n') else {
+        let Some(newline_at) = (self.position..self.text.len()).find(|&at| self.text[at] == '\n') else {
             self.is_unfinished = true;
             return Ok(Word::default());
         };
         let mut is_closed = false;
-        let mut at = self.heredoc_ends.get(&line).copied().unwrap_or(line + 1);
+        let mut at = self.heredoc_ends.get(&newline_at).copied().unwrap_or(newline_at + 1);
         let mut body = String::new();
         while at < self.text.len() {
-            let stop = (at..self.text.len()).find(|&at| self.text[at] == '\n');
-            let stop = stop.unwrap_or(self.text.len());
-            let text: String = self.text[at..stop].iter().collect();
+            let line_end = (at..self.text.len()).find(|&at| self.text[at] == '\n');
+            let line_end = line_end.unwrap_or(self.text.len());
+            let text: String = self.text[at..line_end].iter().collect();
             let text = if indented { text.trim_start_matches('\t') } else { &text };
-            at = stop + 1;
-            is_closed = text == end;
+            at = line_end + 1;
+            is_closed = text == delimiter;
             if is_closed {
                 break;
             }
@@ -419,8 +419,8 @@ impl Lexer {
             body.push('\n');
         }
         self.is_unfinished |= !is_closed;
-        self.heredoc_ends.insert(line, at.min(self.text.len()));
-        if raw {
+        self.heredoc_ends.insert(newline_at, at.min(self.text.len()));
+        if is_literal {
             Ok(Word(vec![WordPart::Text { text: body, quoted: true }]))
         } else {
             Lexer::heredoc_body(&body)

@@ -11,21 +11,21 @@ pub fn outline(text: &str) -> Outline {
     lexer.outline = Some(Outline::default());
     let _partly_read = parse_all(&mut lexer);
     // The lexer counts characters, and has joined continued lines.
-    let (mut letters, mut start) = (Vec::new(), 0);
+    let (mut byte_ranges, mut start) = (Vec::new(), 0);
     for line in text.split_inclusive('\n') {
-        let own = line.strip_suffix("\\\n").unwrap_or(line).char_indices();
-        letters.extend(own.map(|(at, letter)| start + at..start + at + letter.len_utf8()));
+        let chars = line.strip_suffix("\\\n").unwrap_or(line).char_indices();
+        byte_ranges.extend(chars.map(|(at, letter)| start + at..start + at + letter.len_utf8()));
         start += line.len();
     }
     let in_bytes = |range: Range<usize>| {
-        let own = letters.get(range.start..range.end.min(letters.len()))?;
-        Some(own.first()?.start..own.last()?.end)
+        let chars = byte_ranges.get(range.start..range.end.min(byte_ranges.len()))?;
+        Some(chars.first()?.start..chars.last()?.end)
     };
-    let all = |ranges: Vec<Range<usize>>| ranges.into_iter().filter_map(in_bytes).collect();
+    let all_in_bytes = |ranges: Vec<Range<usize>>| ranges.into_iter().filter_map(in_bytes).collect();
     let found = lexer.outline.unwrap_or_default();
     Outline {
-        comments: all(found.comments),
-        commands: found.commands.into_iter().map(all).collect(),
-        heredocs: all(lexer.heredoc_ends.into_iter().map(|(start, end)| start..end).collect()),
+        comments: all_in_bytes(found.comments),
+        commands: found.commands.into_iter().map(all_in_bytes).collect(),
+        heredocs: all_in_bytes(lexer.heredoc_ends.into_iter().map(|(start, end)| start..end).collect()),
     }
 }

@@ -173,6 +173,7 @@ impl<'a> Compiler<'a> {
         Some(code)
     }
 
+    /// Reads `*`, `+`, `?` or `{m,n}` as the minimum and the maximum count; no maximum means unbounded.
     fn quantifier(&mut self) -> Option<(usize, Option<usize>)> {
         if self.take("*") {
             return Some((0, None));
@@ -318,10 +319,10 @@ impl<'a> Compiler<'a> {
 
     /// One character in brackets. In POSIX a backslash stands for itself there.
     fn member(&mut self) -> Option<char> {
-        let quotes = self.dialect == Dialect::Awk || self.syntax == Syntax::Perl;
+        let backslash_escapes = self.dialect == Dialect::Awk || self.syntax == Syntax::Perl;
         match self.next()? {
             '[' if self.rest.starts_with(['.', '=', ':']) => None,
-            '\\' if quotes => {
+            '\\' if backslash_escapes => {
                 self.control().or_else(|| self.next().filter(|c| !c.is_alphanumeric()))
             }
             '\\' => self.control().or(Some('\\')),

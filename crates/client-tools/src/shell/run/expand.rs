@@ -151,44 +151,44 @@ impl Shell<'_> {
     }
 
     fn fields(&mut self, word: &Word) -> ShellFlow<Vec<Field>> {
-        let between = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
-        let (mut done, mut open): (Vec<Field>, Option<Field>) = (Vec::new(), None);
+        let separators = self.state.get("IFS").unwrap_or(" \t\n").to_owned();
+        let (mut finished, mut current): (Vec<Field>, Option<Field>) = (Vec::new(), None);
         let pieces = self.nested(|shell| shell.pieces(word))?;
-        let nothing = pieces.iter().any(|piece| piece.kind == Kind::None)
+        let yields_no_word = pieces.iter().any(|piece| piece.kind == Kind::None)
             && pieces.iter().all(|piece| piece.text.is_empty());
         for piece in pieces {
             match piece.kind {
-                Kind::Quoted => open.get_or_insert_default().push(&piece.text, true),
-                Kind::Literal if open.is_none() && done.is_empty() => {
+                Kind::Quoted => current.get_or_insert_default().push(&piece.text, true),
+                Kind::Literal if current.is_none() && finished.is_empty() => {
                     let text = self.expand_tilde(&piece.text);
-                    open.get_or_insert_default().push(&text, false);
+                    current.get_or_insert_default().push(&text, false);
                 }
-                Kind::Literal => open.get_or_insert_default().push(&piece.text, false),
-                Kind::End => done.push(open.take().unwrap_or_default()),
+                Kind::Literal => current.get_or_insert_default().push(&piece.text, false),
+                Kind::End => finished.push(current.take().unwrap_or_default()),
                 Kind::None => {}
                 Kind::Split => {
                     let mut chars = piece.text.chars().peekable();
                     while let Some(letter) = chars.next() {
-                        if !between.contains(letter) {
-                            open.get_or_insert_default()
+                        if !separators.contains(letter) {
+                            current.get_or_insert_default()
                                 .push(letter.encode_utf8(&mut [0; 4]), false);
                             continue;
                         }
-                        done.extend(
-                            open.take().or_else(|| (!letter.is_whitespace()).then(Field::default)),
+                        finished.extend(
+                            current.take().or_else(|| (!letter.is_whitespace()).then(Field::default)),
                         );
                         while chars
-                            .next_if(|next| next.is_whitespace() && between.contains(*next))
+                            .next_if(|next| next.is_whitespace() && separators.contains(*next))
                             .is_some()
                         {}
                     }
                 }
             }
         }
-        if !nothing {
-            done.extend(open);
+        if !yields_no_word {
+            finished.extend(current);
         }
-        Ok(done)
+        Ok(finished)
     }
 
     fn pieces(&mut self, word: &Word) -> ShellFlow<Vec<Piece>> {
@@ -282,7 +282,7 @@ impl Shell<'_> {
         }
         let values: Arc<Vec<String>> = match name {
             "PIPESTATUS" => Arc::new(state.pipe_status.iter().map(i32::to_string).collect()),
-            _ => state.variables.get(name).map(|own| own.values.clone()).unwrap_or_default(),
+            _ => state.variables.get(name).map(|variable| variable.values.clone()).unwrap_or_default(),
         };
         if values.is_empty() && UNSUPPORTED_VARIABLES.split(' ').any(|it| it == name) {
             self.note_unsupported(&format!("${name}"));
@@ -305,12 +305,12 @@ impl Shell<'_> {
         &mut self,
         name: &str,
         index: Option<&Word>,
-        how: &ParameterOp,
+        op: &ParameterOp,
     ) -> ShellFlow<Values> {
         let values = self.values(name, index)?;
         if self.state.options.nounset
             && matches!(values, Values::One(None))
-            && !matches!(how, ParameterOp::Fallback { .. })
+            && !matches!(op, ParameterOp::Fallback { .. })
         {
             self.print_error(&format!("bash: {name}: unbound variable\n"))?;
             return Err(ShellStop::Exit(1));
@@ -322,12 +322,12 @@ impl Shell<'_> {
         &mut self,
         name: &str,
         index: Option<&Word>,
-        how: &ParameterOp,
+        op: &ParameterOp,
         quoted: bool,
     ) -> ShellFlow<Values> {
-        let values = self.checked_values(name, index, how)?;
+        let values = self.checked_values(name, index, op)?;
         let one = |text: String| Ok(Values::One(Some(text)));
-        match how {
+        match op {
             ParameterOp::Plain => Ok(values),
             ParameterOp::Length => one(match values {
                 Values::One(value) => value.unwrap_or_default().chars().count(),
@@ -361,10 +361,10 @@ impl Shell<'_> {
                 })
             }
             ParameterOp::Case { upper, all } => self.map_values(values, |text| {
-                let turned =
+                let change_case =
                     |part: &str| if *upper { part.to_uppercase() } else { part.to_lowercase() };
                 let end = text.chars().next().map_or(0, char::len_utf8);
-                if *all { turned(text) } else { turned(&text[..end]) + &text[end..] }
+                if *all { change_case(text) } else { change_case(&text[..end]) + &text[end..] }
             }),
             ParameterOp::Slice { from, length } => {
                 let from = self.expand_to_string(from)?;
@@ -388,14 +388,14 @@ impl Shell<'_> {
         }
     }
 
-    fn map_values(&mut self, values: Values, of: impl Fn(&str) -> String) -> ShellFlow<Values> {
+    fn map_values(&mut self, values: Values, transform: impl Fn(&str) -> String) -> ShellFlow<Values> {
         let size = values.bytes();
         // Matching takes up to the square of the length.
         self.charge_steps(size.saturating_mul(size) / 4096)?;
         Ok(match values {
-            Values::One(value) => Values::One(Some(of(&value.unwrap_or_default()))),
+            Values::One(value) => Values::One(Some(transform(&value.unwrap_or_default()))),
             Values::Many(values, joined) => {
-                Values::Many(values.iter().map(|v| of(v)).collect(), joined)
+                Values::Many(values.iter().map(|v| transform(v)).collect(), joined)
             }
         })
     }
@@ -405,24 +405,24 @@ impl Shell<'_> {
         &mut self,
         name: &str,
         values: Values,
-        sign: char,
-        empty: bool,
+        operator: char,
+        empty_is_unset: bool,
         word: &Word,
         quoted: bool,
     ) -> ShellFlow<Values> {
         let is_set = match &values {
             Values::One(None) => false,
-            Values::One(Some(text)) => !(empty && text.is_empty()),
+            Values::One(Some(text)) => !(empty_is_unset && text.is_empty()),
             Values::Many(values, _) => !values.is_empty(),
         };
-        match (sign, is_set) {
+        match (operator, is_set) {
             ('-' | '=' | '?', true) => Ok(values),
             ('+', false) => Ok(Values::One(Some(String::new()))),
             ('?', false) => {
-                let why = self.expand_to_string(word)?;
+                let message = self.expand_to_string(word)?;
                 self.print_error(&format!(
                     "sh: {name}: {}\n",
-                    if why.is_empty() { "parameter not set" } else { &why }
+                    if message.is_empty() { "parameter not set" } else { &message }
                 ))?;
                 Err(ShellStop::Exit(2))
             }
@@ -441,14 +441,14 @@ impl Shell<'_> {
 
     /// The files and directories that match a glob pattern, sorted.
     fn expand_glob(&mut self, wanted: &str) -> ShellFlow<Vec<String>> {
-        let whole = if wanted.starts_with('/') {
+        let absolute = if wanted.starts_with('/') {
             wanted.to_owned()
         } else {
             format!("{}/{wanted}", self.state.folder.trim_end_matches('/'))
         };
-        let whole = whole.replace("/./", "/");
-        let glob = pattern::Glob::new(&whole);
-        let levels = whole.matches('/').count();
+        let absolute = absolute.replace("/./", "/");
+        let glob = pattern::Glob::new(&absolute);
+        let levels = absolute.matches('/').count();
         let paths = self.state.files.keys().chain(self.state.folders.iter());
         let mut found: Vec<String> = paths
             .filter_map(|path| {
@@ -460,10 +460,10 @@ impl Shell<'_> {
             .collect();
         found.arrange(Ord::cmp);
         found.dedup();
-        let inside = format!("{}/", self.state.folder.trim_end_matches('/'));
+        let folder_prefix = format!("{}/", self.state.folder.trim_end_matches('/'));
         if !wanted.starts_with('/') {
             for path in &mut found {
-                *path = path.strip_prefix(&inside).unwrap_or(path).to_owned();
+                *path = path.strip_prefix(&folder_prefix).unwrap_or(path).to_owned();
             }
         }
         self.charge_steps(glob.steps_used()?).map(|()| found)

@@ -119,21 +119,21 @@ impl Shell<'_> {
         argv: &[String],
     ) -> ShellFlow<()> {
         self.check_call_depth()?;
-        let zero = self.state.args.first().cloned().unwrap_or_default();
-        let args = std::iter::once(zero).chain(argv.iter().skip(1).cloned()).collect();
-        let before = std::mem::replace(&mut self.state.args, Arc::new(args));
+        let script_name = self.state.args.first().cloned().unwrap_or_default();
+        let args = std::iter::once(script_name).chain(argv.iter().skip(1).cloned()).collect();
+        let outer_args = std::mem::replace(&mut self.state.args, Arc::new(args));
         self.state.call_depth += 1;
-        let outer = self.state.shadowed.len();
-        let first_local = self.state.first_local.replace(outer);
+        let shadowed_start = self.state.shadowed.len();
+        let first_local = self.state.first_local.replace(shadowed_start);
         let (position, trap) = (self.state.position, self.suspend_error_trap());
         if body.line != 0 {
             self.state.position.caller.get_or_insert(position.line);
         }
         let result = self.command(body);
         self.state.call_depth -= 1;
-        let hidden = self.state.shadowed.split_off(outer.min(self.state.shadowed.len()));
-        self.state.restore_variables(hidden);
-        (self.state.args, self.state.first_local) = (before, first_local);
+        let outer_variables = self.state.shadowed.split_off(shadowed_start.min(self.state.shadowed.len()));
+        self.state.restore_variables(outer_variables);
+        (self.state.args, self.state.first_local) = (outer_args, first_local);
         self.state.options.error_trap = self.state.options.error_trap.take().or(trap);
         match result {
             Err(ShellStop::Return(code)) => self.state.status = code,

@@ -29,8 +29,8 @@ impl Shell<'_> {
         &mut self,
         run: impl FnOnce(&mut Self) -> ShellFlow<()>,
     ) -> ShellFlow<String> {
-        let place = OutputTarget::Captured(self.state.captures.len());
-        let before = std::mem::replace(&mut self.state.stdout, place);
+        let target = OutputTarget::Captured(self.state.captures.len());
+        let before = std::mem::replace(&mut self.state.stdout, target);
         self.state.captures.push(String::new());
         run(self)?;
         self.state.stdout = before;
@@ -136,19 +136,19 @@ impl Shell<'_> {
                 self.write(next, text, parts)?;
             }
             OutputTarget::Inherited { is_stderr } => self.show(*is_stderr, text, parts),
-            OutputTarget::Captured(place) => {
+            OutputTarget::Captured(capture_ix) => {
                 let without_notes = parts.map(|parts| self.capture_notes(parts));
                 let text = without_notes.as_deref().unwrap_or(text);
-                if let Some(caught) = self.state.captures.get_mut(*place) {
-                    check_bytes(caught.len() + text.len())?;
-                    caught.push_str(text);
+                if let Some(buffer) = self.state.captures.get_mut(*capture_ix) {
+                    check_bytes(buffer.len() + text.len())?;
+                    buffer.push_str(text);
                 }
             }
             OutputTarget::File(path) => {
                 // Appending copies the existing contents, so count them as work.
-                let there = self.state.files.get(path).map_or(0, |text| text.len());
-                check_bytes(there + text.len())?;
-                self.charge_steps(there / COPIED_BYTES_PER_STEP)?;
+                let existing_bytes = self.state.files.get(path).map_or(0, |text| text.len());
+                check_bytes(existing_bytes + text.len())?;
+                self.charge_steps(existing_bytes / COPIED_BYTES_PER_STEP)?;
                 self.state.write(path, text, true);
             }
         }
@@ -239,7 +239,7 @@ impl Shell<'_> {
                     self.state.input = text;
                 }
                 RedirectKind::Duplicate(word) => {
-                    let like = match self.expand_to_string(word)?.as_str() {
+                    let duplicate = match self.expand_to_string(word)?.as_str() {
                         "1" => self.state.stdout.clone(),
                         "2" => self.state.stderr.clone(),
                         "-" => OutputTarget::Discard,
@@ -248,7 +248,7 @@ impl Shell<'_> {
                             OutputTarget::Discard
                         }
                     };
-                    *self.stream(*stream) = like;
+                    *self.stream(*stream) = duplicate;
                 }
                 RedirectKind::Output { word, append, both_streams } => {
                     let Some(target) = self.open_target(word, *append)? else {

@@ -137,6 +137,7 @@ impl<'a> Parser<'a> {
         (ends || is_open).then_some(Command { from, to, negated, action })
     }
 
+    /// Reads a line address: `Some(None)` if there is none, and `None` if it is invalid.
     fn address(&mut self) -> Option<Option<Address>> {
         self.skip_blanks();
         let address = if self.take('$') {
@@ -174,8 +175,8 @@ impl<'a> Parser<'a> {
                 let delimiter = self.next()?;
                 let mut list = || unescape(&self.delimited(delimiter, false)?);
                 let (from, to) = (list()?, list()?);
-                let is_even = from.chars().count() == to.chars().count();
-                is_even.then(|| Action::Translate(from.chars().zip(to.chars()).collect()))?
+                let has_equal_lengths = from.chars().count() == to.chars().count();
+                has_equal_lengths.then(|| Action::Translate(from.chars().zip(to.chars()).collect()))?
             }
             'a' | 'i' | 'c' => Action::Text(letter, self.text()?),
             'q' | 'Q' => {
@@ -221,6 +222,7 @@ impl<'a> Parser<'a> {
         is_valid.then_some(Substitution { regex, replacement, nth, is_global, prints })
     }
 
+    /// Compiles a pattern: `Some(None)` for the empty one, and `None` if it is invalid.
     fn regex(&self, pattern: &str, ignores_case: bool) -> Option<Option<Regex>> {
         if pattern.is_empty() {
             return Some(None);

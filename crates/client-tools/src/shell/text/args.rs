@@ -32,15 +32,15 @@ impl<'a> Args<'a> {
                 args.options.push((find("#")?.0, flags));
             } else if let Some(long) = flags.strip_prefix('-') {
                 let (name, attached) = long.split_once('=').unzip();
-                let (name, takes) = find(name.unwrap_or(long))?;
-                require(!takes.is_empty() || attached.is_none())?;
-                let value = attached.or_else(|| if takes == "=" { words.next() } else { Some("") });
+                let (name, value_marker) = find(name.unwrap_or(long))?;
+                require(!value_marker.is_empty() || attached.is_none())?;
+                let value = attached.or_else(|| if value_marker == "=" { words.next() } else { Some("") });
                 args.options.push((name, supported(value)?));
             } else {
                 while !flags.is_empty() {
-                    let (name, takes) = find(supported(flags.get(..1))?)?;
+                    let (name, value_marker) = find(supported(flags.get(..1))?)?;
                     flags = &flags[1..];
-                    let value = match takes {
+                    let value = match value_marker {
                         "" => "",
                         "=" if flags.is_empty() => supported(words.next())?,
                         _ => std::mem::take(&mut flags),

@@ -8,9 +8,9 @@ use crate::shell::parse::is_name;
 pub(super) fn cat(tool: &mut Tool, words: &[String]) -> ToolResult {
     let declared = "n|number A|show-all E|show-ends T|show-tabs v|show-nonprinting e t u";
     let args = Args::parse(words, declared)?;
-    let any = |names: &[&str]| args.last_of(names).is_some();
-    let (ends, tabs) = (any(&["A", "E", "e"]), any(&["A", "T", "t"]));
-    let (controls, numbers) = (any(&["A", "v", "e", "t"]), args.has("n"));
+    let has_any = |names: &[&str]| args.last_of(names).is_some();
+    let (shows_ends, shows_tabs) = (has_any(&["A", "E", "e"]), has_any(&["A", "T", "t"]));
+    let (shows_controls, numbers_lines) = (has_any(&["A", "v", "e", "t"]), args.has("n"));
     let (mut count, mut at_line_start) = (0, true);
     for path in args.files() {
         let text = tool.read(path)?.unwrap_or_default();
@@ -20,17 +20,17 @@ pub(super) fn cat(tool: &mut Tool, words: &[String]) -> ToolResult {
         }
         let mut out = Vec::new();
         for (at, byte) in text.bytes().enumerate() {
-            if numbers && at_line_start {
+            if numbers_lines && at_line_start {
                 count += 1;
                 out.extend(format!("{count:6}\t").bytes());
             }
             at_line_start = byte == b'\n';
             let ends_line = byte == b'\r' && text.as_bytes().get(at + 1) == Some(&b'\n');
             match byte {
-                b'\n' if ends => out.extend(b"$\n"),
-                b'\t' if tabs => out.extend(b"^I"),
-                b'\r' if ends && ends_line => out.extend(b"^M"),
-                _ if !controls || byte == b'\n' || byte == b'\t' => out.push(byte),
+                b'\n' if shows_ends => out.extend(b"$\n"),
+                b'\t' if shows_tabs => out.extend(b"^I"),
+                b'\r' if shows_ends && ends_line => out.extend(b"^M"),
+                _ if !shows_controls || byte == b'\n' || byte == b'\t' => out.push(byte),
                 _ => {
                     out.extend(if byte.is_ascii() { "" } else { "M-" }.bytes());
                     match byte & 0x7f {
@@ -62,7 +62,7 @@ pub(super) fn head_or_tail(tool: &mut Tool, words: &[String]) -> ToolResult {
     let (unit, count) = args.last_of(&["n", "c"]).unwrap_or(("n", "10"));
     let number: u64 = supported(count.strip_prefix('-').unwrap_or(count).parse().ok())?;
     let number = usize::try_from(number).unwrap_or(usize::MAX);
-    let titles = args.last_of(&["q", "v"]).map_or(1 < args.files().len(), |(name, _)| name == "v");
+    let prints_titles = args.last_of(&["q", "v"]).map_or(1 < args.files().len(), |(name, _)| name == "v");
     if is_head && tool.state.has_endless_input() {
         require(!count.starts_with('-'))?;
         let bytes = tool.state.input.len();
@@ -77,7 +77,7 @@ pub(super) fn head_or_tail(tool: &mut Tool, words: &[String]) -> ToolResult {
         // Containers are kept alive by following a server's log file, which the shell does not see.
         let text = if tool.never_ends { tool.state.read(path) } else { tool.read(path)? };
         let Some(text) = text else { continue };
-        if titles {
+        if prints_titles {
             let title = if *path == "-" { "standard input" } else { path };
             tool.print(&format!("{}==> {title} <==\n", std::mem::replace(&mut gap, "\n")))?;
         }

@@ -5,14 +5,14 @@ use crate::shell::budget::MAX_PADDING;
 /// The decimal number that a text starts with, and the rest.
 pub(in crate::shell) fn number_prefix(text: &str) -> Option<(f64, &str)> {
     let bytes = text.as_bytes();
-    let sign = |at: usize| at + usize::from(matches!(bytes.get(at), Some(b'+' | b'-')));
-    let digits = |at: usize| at + bytes[at..].iter().take_while(|it| it.is_ascii_digit()).count();
-    let mut end = digits(sign(0));
+    let after_sign = |at: usize| at + usize::from(matches!(bytes.get(at), Some(b'+' | b'-')));
+    let after_digits = |at: usize| at + bytes[at..].iter().take_while(|it| it.is_ascii_digit()).count();
+    let mut end = after_digits(after_sign(0));
     if bytes.get(end) == Some(&b'.') {
-        end = digits(end + 1);
+        end = after_digits(end + 1);
     }
-    if matches!(bytes.get(end), Some(b'e' | b'E')) && sign(end + 1) < digits(sign(end + 1)) {
-        end = digits(sign(end + 1));
+    if matches!(bytes.get(end), Some(b'e' | b'E')) && after_sign(end + 1) < after_digits(after_sign(end + 1)) {
+        end = after_digits(after_sign(end + 1));
     }
     Some((text[..end].parse().ok()?, &text[end..]))
 }
@@ -55,20 +55,20 @@ impl<'a> Conversion<'a> {
     pub(in crate::shell) fn number(&self, number: f64) -> Option<String> {
         let is_integer = "diuxXo".contains(self.letter);
         let number = if is_integer { number.trunc() + 0.0 } else { number };
-        let (size, precision) = (number.abs(), self.precision.unwrap_or(6));
-        let unsigned = (0.0..1e19).contains(&number).then_some(size as u64);
+        let (magnitude, precision) = (number.abs(), self.precision.unwrap_or(6));
+        let unsigned = (0.0..1e19).contains(&number).then_some(magnitude as u64);
         let digits = match self.letter {
             _ if !number.is_finite() => return None,
-            'd' | 'i' | 'f' => format!("{size:.*}", if is_integer { 0 } else { precision }),
+            'd' | 'i' | 'f' => format!("{magnitude:.*}", if is_integer { 0 } else { precision }),
             'u' => unsigned?.to_string(),
             'o' => format!("{:o}", unsigned?),
             'x' | 'X' => format!("{:x}", unsigned?),
-            'e' | 'E' => exponential(size, precision, false)?.0,
-            'g' | 'G' => general(size, precision.max(1))?,
+            'e' | 'E' => exponential(magnitude, precision, false)?.0,
+            'g' | 'G' => general(magnitude, precision.max(1))?,
             _ => return None,
         };
         let digits = match self.precision.filter(|_| is_integer) {
-            Some(0) if size == 0.0 => String::new(),
+            Some(0) if magnitude == 0.0 => String::new(),
             Some(width) => format!("{digits:0>width$}"),
             None => digits,
         };
@@ -94,8 +94,8 @@ fn without_trailing_zeros(text: &str) -> &str {
 }
 
 /// `%e`, and the exponent.
-fn exponential(size: f64, precision: usize, trims: bool) -> Option<(String, i32)> {
-    let text = format!("{size:.precision$e}");
+fn exponential(magnitude: f64, precision: usize, trims: bool) -> Option<(String, i32)> {
+    let text = format!("{magnitude:.precision$e}");
     let (mantissa, exponent) = text.split_once('e')?;
     let mantissa = if trims { without_trailing_zeros(mantissa) } else { mantissa };
     let exponent = exponent.parse().ok()?;
@@ -103,11 +103,11 @@ fn exponential(size: f64, precision: usize, trims: bool) -> Option<(String, i32)
 }
 
 /// `%g`
-fn general(size: f64, digits: usize) -> Option<String> {
-    let (text, exponent) = exponential(size, digits - 1, true)?;
+fn general(magnitude: f64, digits: usize) -> Option<String> {
+    let (text, exponent) = exponential(magnitude, digits - 1, true)?;
     if !(-4..digits as i32).contains(&exponent) {
         return Some(text);
     }
     let decimals = (digits as i32 - 1 - exponent) as usize;
-    Some(without_trailing_zeros(&format!("{size:.decimals$}")).to_owned())
+    Some(without_trailing_zeros(&format!("{magnitude:.decimals$}")).to_owned())
 }

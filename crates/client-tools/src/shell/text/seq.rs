@@ -18,36 +18,36 @@ pub(super) fn seq(tool: &mut Tool, words: &[String]) -> ToolResult {
     };
     // The numbers are counted in units of the finest decimal place.
     let places = |text: &str| text.split_once('.').map_or(0, |(_, fraction)| fraction.len());
-    let shown = places(first).max(places(step));
-    let scale = shown.max(places(last));
+    let shown_places = places(first).max(places(step));
+    let scale = shown_places.max(places(last));
     let scaled = |text: &str| {
         supported(
             (text.replacen('.', "", 1) + &"0".repeat(scale - places(text))).parse::<i64>().ok(),
         )
     };
-    let (from, by, to) = (scaled(first)?, scaled(step)?, scaled(last)?);
-    require(by != 0 && scale < 10)?;
-    if (from < to) == (0 < by) {
+    let (from, increment, to) = (scaled(first)?, scaled(step)?, scaled(last)?);
+    require(increment != 0 && scale < 10)?;
+    if (from < to) == (0 < increment) {
         // Each number takes at least a byte.
-        check_bytes(usize::try_from(to.abs_diff(from) / by.unsigned_abs()).unwrap_or(usize::MAX))?;
+        check_bytes(usize::try_from(to.abs_diff(from) / increment.unsigned_abs()).unwrap_or(usize::MAX))?;
     }
     let whole_digits = |text: &str| text.split('.').next().map_or(0, |whole| whole.len().max(1));
     let width = if args.has("w") { whole_digits(first).max(whole_digits(last)) } else { 0 };
     let unit = 10_u64.pow(scale as u32);
-    let values = std::iter::successors(Some(from), |value| value.checked_add(by));
+    let values = std::iter::successors(Some(from), |value| value.checked_add(increment));
     let mut gap = None;
-    for value in values.take_while(|value| if 0 < by { *value <= to } else { to <= *value }) {
+    for value in values.take_while(|value| if 0 < increment { *value <= to } else { to <= *value }) {
         tool.print(gap.replace(args.value("s").unwrap_or("\n")).unwrap_or(""))?;
         if let Some(format) = args.value("f") {
             tool.print(&supported(formatted(format, value as f64 / unit as f64))?)?;
             continue;
         }
         let sign = if value < 0 { "-" } else { "" };
-        let (size, width) =
+        let (magnitude, width) =
             (value.unsigned_abs(), checked_width(width)?.saturating_sub(sign.len()));
-        tool.print(&format!("{sign}{:0width$}", size / unit))?;
-        if 0 < shown {
-            tool.print(&format!(".{:0scale$}", size % unit)[..=shown])?;
+        tool.print(&format!("{sign}{:0width$}", magnitude / unit))?;
+        if 0 < shown_places {
+            tool.print(&format!(".{:0scale$}", magnitude % unit)[..=shown_places])?;
         }
     }
     tool.print(gap.map_or("", |_| "\n"))

@@ -68,21 +68,21 @@ pub(super) fn sort(tool: &mut Tool, words: &[String]) -> ToolResult {
 impl Key {
     /// `2`, `2,2nr` or `1.3,1.5`. A key without modifiers takes the global ones.
     fn parse(text: &str, global: &str) -> Option<Key> {
-        let own: String = text.chars().filter(|c| MODIFIERS.contains(*c)).collect();
+        let key_modifiers: String = text.chars().filter(|c| MODIFIERS.contains(*c)).collect();
         let position = |text: &str, default_offset| {
             let numbers = text.trim_end_matches(|c| MODIFIERS.contains(c));
             let (field, offset) = numbers.split_once('.').unwrap_or((numbers, default_offset));
             Some(Position {
                 field: field.parse::<usize>().ok()?.checked_sub(1)?,
                 offset: offset.parse().ok()?,
-                skips_blanks: if own.is_empty() { global } else { text }.contains('b'),
+                skips_blanks: if key_modifiers.is_empty() { global } else { text }.contains('b'),
             })
         };
         let (start, end) = match text.split_once(',') {
             Some((start, end)) => (position(start, "1")?, Some(position(end, "0")?)),
             None => (position(text, "1")?, None),
         };
-        let modifiers = if own.is_empty() { global.to_owned() } else { own };
+        let modifiers = if key_modifiers.is_empty() { global.to_owned() } else { key_modifiers };
         let orders = "nghV".chars().filter(|order| modifiers.contains(*order)).count();
         (0 < start.offset && orders <= 1).then_some(Key { start, end, modifiers })
     }

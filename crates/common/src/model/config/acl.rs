@@ -199,21 +199,21 @@ impl AclUser {
 
     /// Whether a single key pattern grants all the requested access to `key`.
     pub fn may_access(&self, key: &[u8], read: bool, write: bool) -> bool {
-        let allows = |own: &KeyPattern| {
-            (own.read || !read) && (own.write || !write) && matches(&own.pattern, key)
+        let allows = |granted: &KeyPattern| {
+            (granted.read || !read) && (granted.write || !write) && matches(&granted.pattern, key)
         };
         self.all_keys || self.keys.iter().any(allows)
     }
 
     /// Whether the user may read every key, which the patterns of `SORT` require.
     pub fn may_read_all_keys(&self) -> bool {
-        self.all_keys || self.keys.iter().any(|own| own.read && own.pattern == "*")
+        self.all_keys || self.keys.iter().any(|granted| granted.read && granted.pattern == "*")
     }
 
     /// Whether the user may use a channel. If `is_pattern`, it must equal an allowed pattern,
     /// unless all channels are allowed.
     pub fn may_use_channel(&self, channel: &[u8], is_pattern: bool) -> bool {
-        let allows = |own: &Bytes| if is_pattern { own == channel } else { matches(own, channel) };
+        let allows = |granted: &Bytes| if is_pattern { granted == channel } else { matches(granted, channel) };
         self.all_channels || self.channels.iter().any(allows)
     }
 
@@ -228,13 +228,13 @@ impl AclUser {
 
     /// The key patterns as ACL rules, such as `~cache:*`.
     pub fn key_rules(&self) -> Vec<String> {
-        let rule = |own: &KeyPattern| {
-            let prefix = match (own.read, own.write) {
+        let rule = |granted: &KeyPattern| {
+            let prefix = match (granted.read, granted.write) {
                 (true, false) => "%R",
                 (false, true) => "%W",
                 _ => "",
             };
-            format!("{prefix}~{}", String::from_utf8_lossy(&own.pattern))
+            format!("{prefix}~{}", String::from_utf8_lossy(&granted.pattern))
         };
         if self.all_keys { vec!["~*".into()] } else { self.keys.iter().map(rule).collect() }
     }
@@ -242,7 +242,7 @@ impl AclUser {
     /// The channel patterns as ACL rules, beginning with `&*` or `resetchannels`.
     pub fn channel_rules(&self) -> Vec<String> {
         let first = if self.all_channels { "&*" } else { "resetchannels" };
-        let rule = |own: &Bytes| format!("&{}", String::from_utf8_lossy(own));
+        let rule = |channel: &Bytes| format!("&{}", String::from_utf8_lossy(channel));
         std::iter::once(first.to_owned()).chain(self.channels.iter().map(rule)).collect()
     }
 
@@ -254,7 +254,7 @@ impl AclUser {
     }
 
     fn remove_password(&mut self, digest: &str) -> Result<(), AclError> {
-        let at = self.passwords.iter().position(|own| own == digest);
+        let at = self.passwords.iter().position(|stored| stored == digest);
         self.passwords.remove(at.ok_or(AclError::NoSuchPassword)?);
         Ok(())
     }
@@ -265,14 +265,14 @@ impl AclUser {
             return Err(AclError::KeyAfterAll);
         }
         let tilde = rule.iter().position(|&byte| byte == b'~').unwrap_or(rule.len());
-        let ways = if tilde == 0 { b"RW".to_vec() } else { rule[1..tilde].to_ascii_uppercase() };
+        let permissions = if tilde == 0 { b"RW".to_vec() } else { rule[1..tilde].to_ascii_uppercase() };
         let pattern = rule.get(tilde + 1..).unwrap_or_default();
-        if ways.is_empty() || ways.iter().any(|way| !b"RW".contains(way)) || has_space(pattern) {
+        if permissions.is_empty() || permissions.iter().any(|permission| !b"RW".contains(permission)) || has_space(pattern) {
             return Err(AclError::Syntax);
         }
-        let (read, write) = (ways.contains(&b'R'), ways.contains(&b'W'));
-        match self.keys.iter_mut().find(|own| own.pattern == pattern) {
-            Some(own) => (own.read, own.write) = (own.read || read, own.write || write),
+        let (read, write) = (permissions.contains(&b'R'), permissions.contains(&b'W'));
+        match self.keys.iter_mut().find(|existing| existing.pattern == pattern) {
+            Some(existing) => (existing.read, existing.write) = (existing.read || read, existing.write || write),
             None => {
                 self.keys.push(KeyPattern { pattern: Bytes::copy_from_slice(pattern), read, write })
             }
@@ -287,7 +287,7 @@ impl AclUser {
         if has_space(pattern) {
             return Err(AclError::Syntax);
         }
-        if self.channels.iter().all(|own| own != pattern) {
+        if self.channels.iter().all(|existing| existing != pattern) {
             self.channels.push(Bytes::copy_from_slice(pattern));
         }
         Ok(())

@@ -68,7 +68,7 @@ impl Events {
     fn of(text: &str) -> Result<Events, ConfigError> {
         let all = text.replace('A', ALL);
         let bit = |letter| {
-            LETTERS.find(letter).map(|place| 1 << place).ok_or(ConfigError::InvalidEventClass)
+            LETTERS.find(letter).map(|bit_index| 1 << bit_index).ok_or(ConfigError::InvalidEventClass)
         };
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }
@@ -78,7 +78,7 @@ impl Events {
     }
     /// Whether a flag, such as `K` or `x`, is set. The alias `A` is not itself a flag.
     pub fn has(self, letter: char) -> bool {
-        LETTERS.find(letter).is_some_and(|place| self.0 & 1 << place != 0)
+        LETTERS.find(letter).is_some_and(|bit_index| self.0 & 1 << bit_index != 0)
     }
     /// Whether the class of an event, such as `lpush`, is enabled. `K` and `E` are not checked.
     pub fn is_enabled_for(self, event: &str) -> bool {

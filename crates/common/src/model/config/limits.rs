@@ -70,11 +70,11 @@ impl Default for OutputLimits {
 
 impl ConfigValue for OutputLimits {
     fn read(&self) -> String {
-        let one = |class: ClientClass| {
+        let format_class = |class: ClientClass| {
             let OutputLimit { hard, soft, seconds } = self.of(class);
             format!("{} {hard} {soft} {seconds}", class.as_str())
         };
-        ClientClass::ALL.map(one).join(" ")
+        ClientClass::ALL.map(format_class).join(" ")
     }
     /// Classes that the text does not name keep their limits.
     fn write(&mut self, text: &str) {

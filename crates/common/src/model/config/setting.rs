@@ -1,7 +1,7 @@
 //! Defines where a directive's value is stored: in a typed field of `Config` that the engine acts on, or as plain text.
 //!
 //! A [`ConfigValue`] is a field that can be read and written in the format of `CONFIG GET`. Text is validated against
-//! its directive's `Shape` before it is written, so a mismatch is a bug in Slotlab.
+//! its directive's `ValueType` before it is written, so a mismatch is a bug in Slotlab.
 
 use super::{AppendFsync, Config, EndpointType};
 use crate::primitives::Millis;
@@ -109,8 +109,8 @@ impl ConfigValue for Vec<IpAddr> {
     }
     fn write(&mut self, text: &str) {
         let words = || text.split(' ').map(|word| word.trim_start_matches('-'));
-        let everything = |word: &str| word == "*" || word == "::*" || word == "0.0.0.0";
-        *self = if words().any(everything) {
+        let is_wildcard = |word: &str| word == "*" || word == "::*" || word == "0.0.0.0";
+        *self = if words().any(is_wildcard) {
             Vec::new()
         } else {
             words().filter_map(|word| word.parse().ok()).collect()

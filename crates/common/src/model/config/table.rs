@@ -60,8 +60,8 @@ impl ConfigDirective {
     }
     /// Whether `name` is its name or alias, ignoring case.
     pub fn has_name(&self, name: &str) -> bool {
-        let same = |own: &str| own.eq_ignore_ascii_case(name);
-        same(self.name) || self.alias.is_some_and(same)
+        let is_same = |candidate: &str| candidate.eq_ignore_ascii_case(name);
+        is_same(self.name) || self.alias.is_some_and(is_same)
     }
 }
 

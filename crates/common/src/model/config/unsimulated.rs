@@ -42,7 +42,7 @@ const UNSIMULATED: &[Row] = &[
 impl super::Config {
     /// The names of the directives whose current value enables a feature that is not simulated.
     pub fn unsimulated(&self) -> impl Iterator<Item = &'static str> {
-        let is_set = |(name, asks): &&Row| self.get(name).is_some_and(|value| asks(&value));
+        let is_set = |(name, enables): &&Row| self.get(name).is_some_and(|value| enables(&value));
         UNSIMULATED.iter().filter(is_set).map(|(name, _)| *name)
     }
 }

@@ -68,7 +68,7 @@ impl ValueType {
             ValueType::Memory => {
                 parse_memory(text).map(|n| n.to_string()).ok_or(ConfigError::NotMemory)
             }
-            ValueType::MemoryAtLeast(least) => memory_at_least(text, least),
+            ValueType::MemoryAtLeast(minimum) => memory_at_least(text, minimum),
             ValueType::MemoryOrPercent => memory_or_percent(text),
             ValueType::Hostname => hostname(text),
             ValueType::Events => events::checked(text),
@@ -105,12 +105,12 @@ fn shutdown(args: &[&str], words: &'static [&'static str]) -> Result<String, Con
 /// Parses an integer as Redis does: `None` for a `+` sign, leading zeros, spaces or overflow.
 pub fn strict_integer(text: &[u8]) -> Option<i64> {
     let digits = text.strip_prefix(b"-").unwrap_or(text);
-    let plain = match digits {
+    let is_canonical = match digits {
         [b'0'] => digits.len() == text.len(),
         [b'1'..=b'9', rest @ ..] => rest.iter().all(u8::is_ascii_digit),
         _ => false,
     };
-    if !plain {
+    if !is_canonical {
         return None;
     }
     std::str::from_utf8(text).ok()?.parse().ok()
@@ -124,11 +124,11 @@ fn integer(text: &str, min: i64, max: i64) -> Result<String, ConfigError> {
     Ok(number.to_string())
 }
 
-fn memory_at_least(text: &str, least: u64) -> Result<String, ConfigError> {
+fn memory_at_least(text: &str, minimum: u64) -> Result<String, ConfigError> {
     let bytes = parse_memory(text).ok_or(ConfigError::NotMemory)?;
     match i64::try_from(bytes) {
-        Ok(_) if least <= bytes => Ok(bytes.to_string()),
-        Ok(_) | Err(_) => Err(ConfigError::OutOfRange { min: least as i64, max: i64::MAX }),
+        Ok(_) if minimum <= bytes => Ok(bytes.to_string()),
+        Ok(_) | Err(_) => Err(ConfigError::OutOfRange { min: minimum as i64, max: i64::MAX }),
     }
 }
 
@@ -145,24 +145,24 @@ fn hostname(text: &str) -> Result<String, ConfigError> {
     if 256 <= text.len() {
         return Err(ConfigError::HostnameTooLong);
     }
-    let plain = |c: u8| c.is_ascii_alphanumeric() || c == b'-' || c == b'.';
-    if text.bytes().all(plain) { Ok(text.into()) } else { Err(ConfigError::NotHostname) }
+    let is_allowed = |c: u8| c.is_ascii_alphanumeric() || c == b'-' || c == b'.';
+    if text.bytes().all(is_allowed) { Ok(text.into()) } else { Err(ConfigError::NotHostname) }
 }
 
 fn addresses(args: &[&str]) -> Result<String, ConfigError> {
     let words: Vec<&str> = args.iter().flat_map(|arg| arg.split_whitespace()).collect();
-    let known = |word: &&str| {
+    let is_valid = |word: &&str| {
         let bare = word.trim_start_matches('-');
         bare == "*" || bare == "::*" || bare.parse::<IpAddr>().is_ok()
     };
-    if words.iter().all(known) { Ok(words.join(" ")) } else { Err(ConfigError::CannotBind) }
+    if words.iter().all(is_valid) { Ok(words.join(" ")) } else { Err(ConfigError::CannotBind) }
 }
 
 fn save_points(args: &[&str]) -> Result<String, ConfigError> {
     let words: Vec<&str> = args.iter().flat_map(|arg| arg.split_whitespace()).collect();
     let fits = |(i, word): (usize, &&str)| {
-        let least = if i % 2 == 0 { 1 } else { 0 };
-        word.parse::<i64>().is_ok_and(|n| least <= n)
+        let minimum = if i % 2 == 0 { 1 } else { 0 };
+        word.parse::<i64>().is_ok_and(|n| minimum <= n)
     };
     if words.len().is_multiple_of(2) && words.iter().enumerate().all(fits) {
         Ok(words.join(" "))

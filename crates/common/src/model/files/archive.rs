@@ -2,6 +2,8 @@
 //!
 //! Spec: PKWARE's APPNOTE.TXT, sections 4.3 to 4.6 and appendix D. No input causes a panic, and an entry never unpacks
 //! to more than its declared size. The caller (`upload`) enforces the size limits.
+//!
+//! The bare numbers are that spec's byte offsets and field widths within a record; method 0 is stored, 8 deflated.
 
 use super::UploadError;
 use super::encoding::{cp949, is_cp949, single_byte};
@@ -64,7 +66,7 @@ pub(super) fn entries(archive: &[u8]) -> Option<Vec<ZipEntry<'_>>> {
 /// The number of entries and the offset of the central directory.
 fn directory(archive: &[u8]) -> Option<(usize, usize)> {
     let tail = archive.len().saturating_sub(MAX_END_BYTES);
-    let end = tail + archive[tail..].windows(4).rposition(|sign| sign == b"PK\x05\x06")?;
+    let end = tail + archive[tail..].windows(4).rposition(|signature| signature == b"PK\x05\x06")?;
     let locator = end.checked_sub(20).and_then(|at| archive[at..].strip_prefix(b"PK\x06\x07"));
     let Some(locator) = locator else {
         return number(archive, end + 10, 2).zip(number(archive, end + 16, 4));
@@ -110,9 +112,9 @@ impl<'a> DirectoryRecord<'a> {
         let extra = slice(bytes, 46 + name.len(), number(bytes, 30, 2)?)?;
         *rest = bytes.get(46 + name.len() + extra.len() + number(bytes, 32, 2)?..)?;
         // The ZIP64 field holds only the values that are saturated, in this order.
-        let mut wide = extra_field(extra, ZIP64_FIELD).unwrap_or_default().chunks(8);
+        let mut zip64_values = extra_field(extra, ZIP64_FIELD).unwrap_or_default().chunks(8);
         let mut value = |at| match number(bytes, at, 4)? {
-            0xffff_ffff => number(wide.next()?, 0, 8),
+            0xffff_ffff => number(zip64_values.next()?, 0, 8),
             value => Some(value),
         };
         let (size, packed_size, offset) = (value(24)?, value(20)?, value(42)?);

@@ -45,8 +45,8 @@ fn utf16_without_bom(bytes: &[u8]) -> Option<String> {
     /// A binary file is recognised by its beginning, without decoding all of it.
     const SAMPLE_BYTES: usize = 4096;
     let sample = &bytes[..bytes.len().min(SAMPLE_BYTES)];
-    let ascii = |unit| utf16(sample, unit).bytes().filter(u8::is_ascii).count();
-    let (little, big) = (ascii(u16::from_le_bytes), ascii(u16::from_be_bytes));
+    let ascii_count = |unit| utf16(sample, unit).bytes().filter(u8::is_ascii).count();
+    let (little, big) = (ascii_count(u16::from_le_bytes), ascii_count(u16::from_be_bytes));
     let unit = if little < big { u16::from_be_bytes } else { u16::from_le_bytes };
     let start = utf16(sample, unit);
     // A few binary bytes can pass every other test.

@@ -27,22 +27,22 @@ fn pack(files: &[(&str, &[u8])]) -> Vec<u8> {
     for (path, content) in files {
         let packed = compress_to_vec(content, COMPRESSION_LEVEL);
         let offset = out.len() as u32;
-        let mut common = Vec::new();
+        let mut shared_header = Vec::new();
         for number in [20, UTF8, DEFLATE, 0, DATE] {
-            common.extend(u16::to_le_bytes(number));
+            shared_header.extend(u16::to_le_bytes(number));
         }
         let sizes = [CRC32.checksum(content), packed.len() as u32, content.len() as u32];
-        common.extend(sizes.into_iter().flat_map(u32::to_le_bytes));
-        common.extend([path.len() as u16, 0].into_iter().flat_map(u16::to_le_bytes));
+        shared_header.extend(sizes.into_iter().flat_map(u32::to_le_bytes));
+        shared_header.extend([path.len() as u16, 0].into_iter().flat_map(u16::to_le_bytes));
 
         out.extend(b"PK\x03\x04");
-        out.extend(&common);
+        out.extend(&shared_header);
         out.extend(path.as_bytes());
         out.extend(&packed);
 
         // Made by version 2.0 on Unix; no comment, first disk, no inner attributes.
         directory.extend(b"PK\x01\x02\x14\x03");
-        directory.extend(&common);
+        directory.extend(&shared_header);
         directory.extend([0; 6]);
         let mode = if path.ends_with(".sh") { MODE_EXECUTABLE } else { MODE_REGULAR };
         directory.extend([mode, offset].into_iter().flat_map(u32::to_le_bytes));

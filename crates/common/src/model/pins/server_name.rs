@@ -17,9 +17,9 @@ pub struct ServerName {
 impl ServerName {
     /// Whether it names the server in container `ix`.
     pub fn matches(&self, spec: &Spec, ix: ContainerIx) -> bool {
-        let Some(own) = spec.container(ix) else { return false };
-        let Program::Server(server) = &own.program else { return false };
-        let Some(space) = spec.namespaces.get(usize::from(own.namespace.0)) else { return false };
+        let Some(server_container) = spec.container(ix) else { return false };
+        let Program::Server(server) = &server_container.program else { return false };
+        let Some(server_namespace) = spec.namespaces.get(usize::from(server_container.namespace.0)) else { return false };
         let (config, host) = (&server.config, &self.host);
         // `docker compose logs` leaves out the project, and the author's project may have another name.
         let is_named = |it: &Container| {
@@ -27,12 +27,12 @@ impl ServerName {
                 || it.service == *host
                 || format!("-{host}").ends_with(&format!("-{}-1", it.service))
         };
-        let Some(port) = self.port else { return host.is_empty() || is_named(own) };
+        let Some(port) = self.port else { return host.is_empty() || is_named(server_container) };
         let has_port = port == config.port || port == config.announce_port;
         let has_host = config.announce_ip.as_ref() == Some(host)
-            || space.names.contains(host)
-            || space.addresses.iter().any(|(_, ip)| host.parse() == Ok(*ip))
-            || spec.containers.iter().any(|it| it.namespace == own.namespace && is_named(it));
+            || server_namespace.names.contains(host)
+            || server_namespace.addresses.iter().any(|(_, ip)| host.parse() == Ok(*ip))
+            || spec.containers.iter().any(|it| it.namespace == server_container.namespace && is_named(it));
         let is_host_machine = host.is_empty()
             || host.parse().is_ok_and(|ip: Ipv4Addr| {
                 spec.networks.iter().all(|it| it.gateway == ip || !contains(it, ip))
@@ -40,7 +40,7 @@ impl ServerName {
         // The server behind a published port comes before others that use this port inside their containers.
         let mut published = spec.namespaces.iter().flat_map(|it| &it.published);
         let is_reached = published.find(|it| it.host_port == port).map_or(has_port, |it| {
-            it.container_port == config.port && space.published.contains(it)
+            it.container_port == config.port && server_namespace.published.contains(it)
         });
         has_host && has_port || is_host_machine && is_reached
     }

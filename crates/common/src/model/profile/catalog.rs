@@ -79,27 +79,27 @@ impl Profile {
         if !self.has_catalog() {
             return text.to_owned();
         }
-        let translate = |whole: &str| {
-            let (colour, rest) = whole.split_at(colour_len(whole));
+        let translate = |full_line: &str| {
+            let (colour, rest) = full_line.split_at(colour_len(full_line));
             let (line, end) = rest.split_at(rest.trim_end_matches(['\r', '\n']).len());
             match self.translate(section, line) {
-                None => whole.to_owned(),
+                None => full_line.to_owned(),
                 Some(lines) if lines.is_empty() => colour.to_owned(),
                 Some(lines) => {
-                    let between = if end.is_empty() { "\n" } else { end };
-                    format!("{colour}{}{end}", lines.join(between))
+                    let separator = if end.is_empty() { "\n" } else { end };
+                    format!("{colour}{}{end}", lines.join(separator))
                 }
             }
         };
         text.split_inclusive('\n').map(translate).collect()
     }
 
-    fn fill(self, template: &str, whole: &str, values: &[&str]) -> String {
+    fn fill(self, template: &str, old_line: &str, values: &[&str]) -> String {
         let mut parts = template.split('{');
         let mut text = parts.next().unwrap_or_default().to_owned();
         for (name, rest) in parts.filter_map(|part| part.split_once('}')) {
             text += match name {
-                "" => whole,
+                "" => old_line,
                 "version" => self.version(),
                 "product" => self.product(),
                 number => number.parse().ok().and_then(|at: usize| values.get(at)).unwrap_or(&""),

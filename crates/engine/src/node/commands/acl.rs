@@ -74,8 +74,8 @@ fn cat(call: &Call<'_>) -> CommandResult {
     if !AclUser::CATEGORIES.contains(&category.as_str()) {
         return Err(CommandError::text(format!("ERR Unknown category '{}'", text(name))));
     }
-    let facts = MetadataTable::read();
-    let rows = facts.in_category(&category);
+    let metadata = MetadataTable::read();
+    let rows = metadata.in_category(&category);
     Ok(Reply::Array(rows.map(|row| Reply::bulk(row.name)).collect()))
 }
 
@@ -158,12 +158,12 @@ fn dryrun(node: &Node, call: &Call<'_>) -> CommandResult {
     let Err(denial) = node.users.check(user, command, words) else { return Ok(Reply::OK) };
     let verb = if denial == Denial::Command { "run" } else { "access" };
     let (kind, name) = denial.subject(command, words);
-    let who = if node.profile.rules().names_acl_user {
+    let user_label = if node.profile.rules().names_acl_user {
         format!("User {}", text(&user.name))
     } else {
         "This user".into()
     };
-    Ok(Reply::bulk(format!("{who} has no permissions to {verb} the '{}' {kind}", text(&name))))
+    Ok(Reply::bulk(format!("{user_label} has no permissions to {verb} the '{}' {kind}", text(&name))))
 }
 
 fn genpass(node: &mut Node, call: &Call<'_>) -> CommandResult {

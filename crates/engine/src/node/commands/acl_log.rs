@@ -48,15 +48,15 @@ impl AclLog {
 
     fn add(&mut self, new: Entry, max_len: usize) {
         *self.denials.entry(new.reason).or_default() += 1;
-        let is_like_it = |old: &Entry| {
+        let is_similar = |old: &Entry| {
             old.reason == new.reason
                 && old.context == new.context
                 && old.object == new.object
                 && old.user == new.user
                 && new.at <= old.at + MERGE_WINDOW
         };
-        let old = self.entries.iter().take(MERGE_SEARCH_DEPTH).position(is_like_it);
-        let count = old.and_then(|place| self.entries.remove(place)).map_or(0, |old| old.count) + 1;
+        let old = self.entries.iter().take(MERGE_SEARCH_DEPTH).position(is_similar);
+        let count = old.and_then(|index| self.entries.remove(index)).map_or(0, |old| old.count) + 1;
         self.entries.push_front(Entry { count, ..new });
         self.entries.truncate(max_len);
     }

@@ -22,12 +22,12 @@ impl Node {
         let Some(client) = self.clients.get_mut(conn) else { return };
         let (Some(blocked), command) = (client.blocked.take(), client.last_command) else { return };
         if self.profile.rules().counts_blocked_at_end && !matches!(blocked, Blocked::Migration) {
-            let ending = if reply.as_error().is_some() {
+            let status = if reply.as_error().is_some() {
                 CommandStatus::Failed
             } else {
                 CommandStatus::Done
             };
-            self.clients.stats.count_call(command, ending);
+            self.clients.stats.count_call(command, status);
         }
         self.remove_wait(conn);
         self.reply(now, conn, reply, out);
@@ -55,14 +55,14 @@ impl Node {
     pub(in crate::node) fn clients_before_sleep(&mut self, now: Time, out: &mut Outbox) {
         if self.clients.has_blocked() {
             let paused = self.writes_are_paused(now);
-            let due = |blocked: &Blocked| match blocked {
+            let is_due = |blocked: &Blocked| match blocked {
                 Blocked::Keys { until, .. } | Blocked::Replicas { until, .. } => {
                     until.is_some_and(|until| until <= now)
                 }
                 Blocked::Paused { .. } => !paused,
                 Blocked::Migration => false,
             };
-            for conn in self.clients.blocked(due) {
+            for conn in self.clients.blocked(is_due) {
                 self.end_of_wait(now, conn, out);
             }
             self.serve_waits(now, out);
@@ -121,7 +121,7 @@ impl Node {
 
     /// Unblocks, with a redirection or `CLUSTERDOWN`, the clients that wait for keys which this node does not serve.
     fn redirect_blocked(&mut self, now: Time, out: &mut Outbox) {
-        let mut elsewhere = Vec::new();
+        let mut redirects = Vec::new();
         for (conn, client) in self.clients.iter() {
             let Some(Blocked::Keys { keys, operation, .. }) = &client.blocked else { continue };
             let writes = operation.writes();
@@ -135,10 +135,10 @@ impl Node {
             };
             let route = if self.cluster.state_ok() { self.route(now, &query) } else { Route::Down };
             if matches!(route, Route::Down | Route::NotServed | Route::Moved { .. }) {
-                elsewhere.push((conn, route));
+                redirects.push((conn, route));
             }
         }
-        for (conn, route) in elsewhere {
+        for (conn, route) in redirects {
             self.unblock(now, conn, Reply::error(route.to_string()), out);
         }
     }

@@ -44,10 +44,10 @@ impl Node {
         };
         self.clients.tracked_keys.current = Some(conn);
         self.clients.limit_tracked_keys(self.config.tracking_table_max_keys, &mut self.rng);
-        let ran = self.run_deferring_monitor(&mut call);
+        let result = self.run_deferring_monitor(&mut call);
         // `MIGRATE` suspends the transaction that contains it, which is finished later.
         if !self.clients.is_in_transaction() {
-            self.after_run(now, conn, ran, out);
+            self.after_run(now, conn, result, out);
         }
     }
 
@@ -71,8 +71,8 @@ impl Node {
             Outcome::Silent | Outcome::Blocked => {}
         }
         self.in_clients(now, out, |clients, cx| clients.send_exec_reply(conn, cx));
-        let ends = self.clients.get(conn).is_some_and(Client::is_done);
-        if ends {
+        let is_finished = self.clients.get(conn).is_some_and(Client::is_done);
+        if is_finished {
             self.disconnect(now, conn, out);
         }
         // A monitoring client gets its reply before the `MONITOR` line for its own command.
@@ -102,10 +102,10 @@ impl Node {
         call: &mut Call<'_>,
     ) -> (Outcome, Option<Reply>) {
         let line = monitor_line(&self.clients, call);
-        let before = call.out.effects.len();
-        let errors = self.clients.stats.error_replies;
+        let effects_before = call.out.effects.len();
+        let errors_before = self.clients.stats.error_replies;
         let outcome = self.handle(call);
-        self.slowlog.record(call, &outcome, before, &self.clients, &self.config);
+        self.slowlog.record(call, &outcome, effects_before, &self.clients, &self.config);
         // `MIGRATE` blocks the process, and is shown and counted only when it finishes.
         if outcome == Outcome::Blocked && self.migrations.is_running() {
             return (outcome, None);
@@ -114,7 +114,7 @@ impl Node {
         if outcome != Outcome::Blocked || !self.profile.rules().counts_blocked_at_end {
             self.clients.stats.count_call(call.command.name, outcome.status());
         }
-        if errors < self.clients.stats.error_replies && call.command.name != "exec" {
+        if errors_before < self.clients.stats.error_replies && call.command.name != "exec" {
             // `CLIENT UNBLOCK` sent an error to another client. A real server counts that as a failure of this command.
             self.clients.stats.count_failed(call.command.name);
         }
@@ -138,14 +138,14 @@ impl Node {
     fn with_db(
         &mut self,
         call: &Call<'_>,
-        act: fn(&mut Db<'_>, &Argv) -> CommandResult,
+        handler: fn(&mut Db<'_>, &Argv) -> CommandResult,
     ) -> Outcome {
-        let expired = self.expired_key_policy(call.now);
+        let expiry_policy = self.expired_key_policy(call.now);
         let in_cluster = self.config.cluster_enabled;
         let user = || self.users.get(&self.clients.get(call.conn)?.user);
         let may_read_all_keys =
             !self.users.are_restricted() || user().is_none_or(AclUser::may_read_all_keys);
-        let mut db = Db::new(&mut self.keyspace, call.now, &mut self.rng, expired, in_cluster);
+        let mut db = Db::new(&mut self.keyspace, call.now, &mut self.rng, expiry_policy, in_cluster);
         db.counts_lookups = call.command.reads_values();
         db.enabled_events = self.config.notify_keyspace_events;
         db.max_string_len = self.config.max_bulk_len.min(MAX_STRING_LEN);
@@ -153,34 +153,34 @@ impl Node {
         db.may_read_all_keys = may_read_all_keys;
         db.reads_any_rdb_version = self.config.reads_any_rdb_version();
         db.rules = self.profile.rules();
-        let mut answer = act(&mut db, &call.argv);
+        let mut answer = handler(&mut db, &call.argv);
         let wait = db.wait.take().filter(|_| call.may_block);
         let effects = db.finish(&call.argv);
         let no_touch = self.memory.is_some()
             && call.command.name != "touch"
             && self.clients.get(call.conn).is_some_and(|it| it.details.no_touch);
-        let touched =
+        let touched_keys =
             if no_touch { slotlab_keyspace::KeyPositions::None } else { call.command.keys };
-        self.track_command(call.now, (call.command.name, touched), &call.argv, &mut answer);
+        self.track_command(call.now, (call.command.name, touched_keys), &call.argv, &mut answer);
         // A real server runs a script as a separate client.
-        let by = (call.monitor_source != MonitorSource::ByScript).then_some(call.conn);
-        self.note_effects(effects, by);
+        let writer = (call.monitor_source != MonitorSource::ByScript).then_some(call.conn);
+        self.note_effects(effects, writer);
         let Some(wait) = wait else { return answer.into() };
         self.clients.wait_for_keys(call.conn, wait);
         Outcome::Blocked
     }
 
     /// Accesses the keyspace outside of a command. Resulting writes are collected in `clients.effects`.
-    pub(super) fn with_keyspace<T>(&mut self, now: Time, act: impl FnOnce(&mut Db<'_>) -> T) -> T {
-        let expired = self.expired_key_policy(now);
+    pub(super) fn with_keyspace<T>(&mut self, now: Time, operation: impl FnOnce(&mut Db<'_>) -> T) -> T {
+        let expiry_policy = self.expired_key_policy(now);
         let in_cluster = self.config.cluster_enabled;
-        let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, expired, in_cluster);
+        let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, expiry_policy, in_cluster);
         db.prevent_propagation();
         db.enabled_events = self.config.notify_keyspace_events;
-        let done = act(&mut db);
+        let result = operation(&mut db);
         let effects = db.finish(&Argv::new([Bytes::new()]));
         self.note_effects(effects, None);
-        done
+        result
     }
 
     /// Counts the changes for persistence, and records them for client notifications. `by` is the client that made
@@ -211,8 +211,8 @@ impl Node {
 
     /// How expired keys are treated: hidden on a replica or while writes are paused, otherwise deleted.
     pub(in crate::node) fn expired_key_policy(&self, now: Time) -> ExpiredKeyPolicy {
-        let waits = self.replication.master().is_some() || self.writes_are_paused(now);
-        if waits { ExpiredKeyPolicy::Hide } else { ExpiredKeyPolicy::Delete }
+        let may_not_delete = self.replication.master().is_some() || self.writes_are_paused(now);
+        if may_not_delete { ExpiredKeyPolicy::Hide } else { ExpiredKeyPolicy::Delete }
     }
 
     /// Executes a command from the master's stream or the append-only file. It skips the request checks, expires no

@@ -40,7 +40,7 @@ impl Node {
         argv: Argv,
         out: &mut Outbox,
     ) {
-        let busy = self.migrations.is_running();
+        let is_migrating = self.migrations.is_running();
         let Some(client) = self.clients.get_mut(conn) else { return };
         client.last_interaction = now;
         client.has_sent_request = true;
@@ -50,7 +50,7 @@ impl Node {
         if is_closing {
             return;
         }
-        if busy || client.blocked.is_some() || !client.queued_requests.is_empty() {
+        if is_migrating || client.blocked.is_some() || !client.queued_requests.is_empty() {
             client.queued_requests.push_back(argv);
             return;
         }
@@ -101,11 +101,11 @@ impl Node {
     /// The client's next request, unless the client or the whole process is blocked. Raw input is not parsed until
     /// then.
     fn next_request(&mut self, conn: ConnId) -> Result<Option<Argv>, ProtocolError> {
-        let busy = self.migrations.is_running();
+        let is_migrating = self.migrations.is_running();
         let is_open = self.users.is_open();
         let max_bulk_len = self.config.max_bulk_len;
         let Some(client) = self.clients.get_mut(conn) else { return Ok(None) };
-        if busy || client.blocked.is_some() || client.is_closing() {
+        if is_migrating || client.blocked.is_some() || client.is_closing() {
             return Ok(None);
         }
         let must_log_in = !is_open && !client.authenticated;
@@ -143,11 +143,11 @@ impl Node {
         }
         let command = match look_up(self.profile, &argv) {
             Ok(command) => command,
-            Err(refused) => {
+            Err(error) => {
                 if let Some(client) = self.clients.get_mut(conn) {
                     client.last_command = "NULL";
                 }
-                return self.refuse(now, conn, None, &refused.to_string(), out);
+                return self.refuse(now, conn, None, &error.to_string(), out);
             }
         };
         if let Some(client) = self.clients.get_mut(conn) {
@@ -167,7 +167,7 @@ impl Node {
         }
         match self.redirect(now, conn, command, &argv) {
             Route::Here => {}
-            elsewhere => return self.reply_with_redirect(now, conn, command, &elsewhere, out),
+            route => return self.reply_with_redirect(now, conn, command, &route, out),
         }
         if self.enforce_maxmemory(now, out) && self.needs_memory(conn, command) {
             return self.refuse(now, conn, Some(command), OOM, out);
@@ -263,15 +263,15 @@ impl Node {
             (Some(transaction), "exec") => {
                 for Queued { flags, keys, argv: words } in &transaction.commands {
                     query.writes |= flags.has(CommandFlags::WRITE);
-                    let places = keys.indices(words);
-                    query.keys.extend(places.into_iter().filter_map(|at| words.get(at)));
+                    let key_indices = keys.indices(words);
+                    query.keys.extend(key_indices.into_iter().filter_map(|at| words.get(at)));
                 }
             }
             (None, "exec") => return Route::Here,
             _ => {
                 query.writes = query.is_write_command;
-                let places = command.keys.indices(argv);
-                query.keys = places.into_iter().filter_map(|at| argv.get(at)).collect();
+                let key_indices = command.keys.indices(argv);
+                query.keys = key_indices.into_iter().filter_map(|at| argv.get(at)).collect();
             }
         }
         let rules = self.profile.rules();
@@ -336,8 +336,8 @@ impl Node {
             return Err(CommandError::ReadOnlyReplica.to_string());
         }
         let subscribed = self.clients.subscriptions.count(conn) != 0;
-        let old = client.protocol == Protocol::Resp2;
-        if subscribed && old && !command.flags.has(CommandFlags::WHILE_SUBSCRIBED) {
+        let is_resp2 = client.protocol == Protocol::Resp2;
+        if subscribed && is_resp2 && !command.flags.has(CommandFlags::WHILE_SUBSCRIBED) {
             return Err(format!(
                 "ERR Can't execute '{}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / \
                  RESET are allowed in this context",
@@ -402,15 +402,15 @@ impl Node {
             .clients
             .get(conn)
             .filter(|_| matches!(denial, Denial::Command) && self.profile.rules().names_acl_user);
-        let who = user.map_or("this user".into(), |client| {
+        let user_label = user.map_or("this user".into(), |client| {
             format!("User {}", String::from_utf8_lossy(&client.user))
         });
-        let what = match denial {
+        let denied_action = match denial {
             Denial::Command => format!("run the '{}' command", command.name),
             Denial::Key(_) => "access one of the keys used as arguments".into(),
             Denial::Channel(_) => "access one of the channels used as arguments".into(),
         };
-        format!("NOPERM {who} has no permissions to {what}")
+        format!("NOPERM {user_label} has no permissions to {denied_action}")
     }
 
     /// Rejects a request with an error, and marks an open transaction as failed. In Redis: `rejectCommand`.
@@ -429,8 +429,8 @@ impl Node {
         if let Some(client) = self.clients.get_mut(conn) {
             match &mut client.transaction {
                 _ if command.is_some_and(|command| command.name == "exec") => {
-                    let why = text.trim_start_matches("ERR ");
-                    text = format!("EXECABORT Transaction discarded because of: {why}");
+                    let reason = text.trim_start_matches("ERR ");
+                    text = format!("EXECABORT Transaction discarded because of: {reason}");
                     client.discard();
                 }
                 Some(transaction) => transaction.broken = true,

@@ -34,20 +34,20 @@ fn list_clients(node: &Node, call: &Call<'_>) -> CommandResult {
     let has_filters = node.profile.rules().client_list_filters;
     let lines: Vec<String> = match &call.argv[2..] {
         [] => all(node, call, |_| true),
-        [how, name] if is_keyword(how, "type") => {
+        [option, name] if is_keyword(option, "type") => {
             let wanted = of_type(name)?;
             all(node, call, |of_type| of_type == wanted)
         }
-        [how, id, ..] if has_filters && is_keyword(how, "id") && int(id).is_err() => {
+        [option, id, ..] if has_filters && is_keyword(option, "id") && int(id).is_err() => {
             return Err(CommandError::Syntax);
         }
-        [how, id, ..] if has_filters && is_keyword(how, "id") && int(id).is_ok_and(|id| id < 1) => {
+        [option, id, ..] if has_filters && is_keyword(option, "id") && int(id).is_ok_and(|id| id < 1) => {
             return Err(CommandError::text("ERR client-id should be greater than 0"));
         }
-        [how, _, ..] if has_filters && FILTERS.iter().any(|filter| is_keyword(how, filter)) => {
+        [option, _, ..] if has_filters && FILTERS.iter().any(|filter| is_keyword(option, filter)) => {
             return Err(CommandError::text("ERR CLIENT LIST with this filter is not simulated"));
         }
-        [how, ids @ ..] if is_keyword(how, "id") && !ids.is_empty() => {
+        [option, ids @ ..] if is_keyword(option, "id") && !ids.is_empty() => {
             let invalid = |_| CommandError::text("ERR Invalid client ID");
             let ids: Result<Vec<i64>, CommandError> =
                 ids.iter().map(|id| int(id).map_err(invalid)).collect();

@@ -116,16 +116,16 @@ pub(in crate::node) const fn row(
 pub(in crate::node) fn in_cluster_mode(
     node: &mut Node,
     call: &mut Call<'_>,
-    act: fn(&mut Node, &mut Call<'_>) -> CommandResult,
+    handler: fn(&mut Node, &mut Call<'_>) -> CommandResult,
 ) -> Outcome {
     if !node.config.cluster_enabled {
         return CommandError::ClusterOff.into();
     }
-    let first = call.out.log.lines.len();
-    let outcome = act(node, call).into();
+    let first_new_line = call.out.log.lines.len();
+    let outcome = handler(node, call).into();
     if node.profile.rules().logs_requests {
         for line in
-            call.out.log.lines[first..].iter_mut().filter(|line| line.text.contains(" from '')"))
+            call.out.log.lines[first_new_line..].iter_mut().filter(|line| line.text.contains(" from '')"))
         {
             line.text =
                 line.text.replace(" from '')", &format!(" from '{}')", node.requester(call.conn)));

@@ -1,7 +1,7 @@
 //! The `COMMAND` command: describes the command table to clients.
 //!
 //! Arity, flags and key positions come from the table entries, which also control execution. Purely descriptive
-//! metadata comes from `facts`. Commands are listed in table order, whereas a real server lists them in hash table
+//! metadata comes from `metadata`. Commands are listed in table order, whereas a real server lists them in hash table
 //! order. In Redis: `commandCommand` and related functions (server.c).
 
 use super::command_keys::{getkeys, getkeysandflags};
@@ -36,7 +36,7 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
 
 /// The rows of a version's commands and subcommands.
 fn all_rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
-    let is_kept = move |row: &&Command| versions::rows(profile).all(|later| later.name != row.name);
+    let is_kept = move |row: &&Command| versions::rows(profile).all(|newer_row| newer_row.name != row.name);
     metadata::all_rows().filter(is_kept).chain(versions::rows(profile))
 }
 
@@ -47,30 +47,30 @@ fn rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
 
 /// Finds a row by its full name, such as `get` or `config|get`.
 fn named(profile: Profile, name: &Bytes) -> Option<&'static Command> {
-    if let Some(later) = versions::rows(profile).find(|row| is_keyword(name, row.name)) {
-        return Some(later);
+    if let Some(newer_row) = versions::rows(profile).find(|row| is_keyword(name, row.name)) {
+        return Some(newer_row);
     }
     let Some(bar) = name.iter().position(|&byte| byte == b'|') else { return find(name) };
-    let same = |row: &&Command| row.name.as_bytes().eq_ignore_ascii_case(name);
-    find(&name[..bar])?.subcommands.iter().find(same)
+    let has_name = |row: &&Command| row.name.as_bytes().eq_ignore_ascii_case(name);
+    find(&name[..bar])?.subcommands.iter().find(has_name)
 }
 
 /// COMMAND without a subcommand.
 pub(super) fn all(node: &mut Node, _: &mut Call<'_>) -> Outcome {
-    let facts = MetadataTable::read();
-    Reply::Array(rows(node.profile).map(|row| describe(row, &facts)).collect()).into()
+    let table = MetadataTable::read();
+    Reply::Array(rows(node.profile).map(|row| describe(row, &table)).collect()).into()
 }
 
 fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let (facts, profile) = (MetadataTable::read(), node.profile);
-    let row = |name: &Bytes| named(profile, name).map_or(Reply::Nil, |row| describe(row, &facts));
+    let (table, profile) = (MetadataTable::read(), node.profile);
+    let row = |name: &Bytes| named(profile, name).map_or(Reply::Nil, |row| describe(row, &table));
     match &call.argv[2..] {
         [] => all(node, call),
         names => Reply::Array(names.iter().map(row).collect()).into(),
     }
 }
 
-fn describe(command: &Command, facts: &MetadataTable) -> Reply {
+fn describe(command: &Command, table: &MetadataTable) -> Reply {
     let (first, last, step) = match command.keys {
         KeyPositions::Range { last: 0, .. } => (0, 0, 0),
         KeyPositions::Range { first, last, step } => (first as i64, i64::from(last), step as i64),
@@ -79,7 +79,7 @@ fn describe(command: &Command, facts: &MetadataTable) -> Reply {
         KeyPositions::Counted { store, .. } if store != 0 => (1, 1, 1),
         KeyPositions::None | KeyPositions::Counted { .. } | KeyPositions::Streams => (0, 0, 0),
     };
-    let about = facts.of(command);
+    let metadata = table.of(command);
     let flags = command.flags.words().map(|word| Reply::Simple(word.into())).collect();
     let category = |name| Reply::Simple(Bytes::from(format!("@{name}")));
     Reply::Array(vec![
@@ -89,20 +89,20 @@ fn describe(command: &Command, facts: &MetadataTable) -> Reply {
         Reply::Int(first),
         Reply::Int(last),
         Reply::Int(step),
-        Reply::Set(about.categories().map(category).collect()),
-        Reply::Set(about.tips().map(Reply::bulk).collect()),
-        Reply::Set(about.key_specs().map(|spec| spec.reply()).collect()),
+        Reply::Set(metadata.categories().map(category).collect()),
+        Reply::Set(metadata.tips().map(Reply::bulk).collect()),
+        Reply::Set(metadata.key_specs().map(|spec| spec.reply()).collect()),
         match command.subcommands {
             [] => Reply::Set(Vec::new()),
-            some => Reply::Array(some.iter().map(|row| describe(row, facts)).collect()),
+            children => Reply::Array(children.iter().map(|row| describe(row, table)).collect()),
         },
     ])
 }
 
 /// `COMMAND DOCS`: documents all commands, or those of the named ones that exist.
 fn documentation(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let facts = MetadataTable::read();
-    let page = |row: &'static Command| (Reply::bulk(row.name), facts.documentation(row));
+    let table = MetadataTable::read();
+    let page = |row: &'static Command| (Reply::bulk(row.name), table.documentation(row));
     Reply::Map(match &call.argv[2..] {
         [] => rows(node.profile).map(page).collect(),
         names => names.iter().filter_map(|name| named(node.profile, name)).map(page).collect(),

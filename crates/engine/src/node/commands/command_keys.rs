@@ -61,14 +61,14 @@ fn find_keys(
 
 /// The keys and access flags of a command with a valid number of arguments, for ACL checks.
 pub(super) fn keys_and_flags(
-    facts: &MetadataTable,
+    table: &MetadataTable,
     command: &Command,
     words: &[Bytes],
 ) -> Vec<Key> {
     if !command.may_have_keys() {
         return Vec::new();
     }
-    let specs: Vec<KeySpec> = facts.of(command).key_specs().collect();
+    let specs: Vec<KeySpec> = table.of(command).key_specs().collect();
     keys_by_specs(&specs, words).unwrap_or_else(|| keys_by_command(command, words))
 }
 
@@ -79,8 +79,8 @@ fn keys_by_specs(specs: &[KeySpec], words: &[Bytes]) -> Option<Vec<Key>> {
     }
     let mut keys = Vec::new();
     for spec in specs.iter().filter(|spec| !spec.is_no_key()) {
-        let places = spec.key_indices(words).ok()?;
-        keys.extend(places.into_iter().map(|place| (place, spec.flags)));
+        let positions = spec.key_indices(words).ok()?;
+        keys.extend(positions.into_iter().map(|position| (position, spec.flags)));
     }
     Some(keys)
 }
@@ -102,9 +102,9 @@ fn keys_by_command(command: &Command, words: &[Bytes]) -> Vec<Key> {
     if !has_getkeys_proc(command) {
         return Vec::new();
     }
-    let places = command.keys.indices(words);
-    let used = |(nth, place): (usize, usize)| {
-        let how = match command.name {
+    let positions = command.keys.indices(words);
+    let with_flags = |(nth, position): (usize, usize)| {
+        let access = match command.name {
             "set" if words[3..].iter().any(|word| is_keyword(word, "get")) => CHANGE,
             "set" => OVERWRITE,
             "bitfield" if only_reads(&words[2..]) => READ,
@@ -114,9 +114,9 @@ fn keys_by_command(command: &Command, words: &[Bytes]) -> Vec<Key> {
             "migrate" => MOVE,
             _ => "",
         };
-        (place, how)
+        (position, access)
     };
-    places.into_iter().enumerate().map(used).collect()
+    positions.into_iter().enumerate().map(with_flags).collect()
 }
 
 /// Whether the arguments of `BITFIELD` contain no operation other than `GET`.

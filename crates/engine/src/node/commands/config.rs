@@ -35,21 +35,21 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
 ];
 
 fn get(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let wanted = |name: &str| {
+    let is_wanted = |name: &str| {
         let is_hidden = node.profile.hides_directive(name);
-        let hit = |pattern: &Bytes| {
+        let is_match = |pattern: &Bytes| {
             if is_hidden {
                 is_keyword(pattern, name)
             } else {
                 matches(&pattern.to_ascii_lowercase(), name.as_bytes())
             }
         };
-        call.argv[2..].iter().any(hit)
+        call.argv[2..].iter().any(is_match)
     };
     let mut rows: Vec<(Reply, Reply)> = Vec::new();
     for directive in node.profile.directives() {
         for name in std::iter::once(directive.name).chain(directive.alias) {
-            if wanted(name) {
+            if is_wanted(name) {
                 let value = Reply::bulk(node.config.read(directive));
                 rows.push((Reply::bulk(name), value));
             }
@@ -93,7 +93,7 @@ fn set(node: &mut Node, call: &mut Call<'_>) -> Outcome {
             }
             Reply::OK.into()
         }
-        Err(refused) => refused.into(),
+        Err(error) => error.into(),
     }
 }
 
@@ -150,7 +150,7 @@ fn apply_changes(
     node: &Node,
     words: &[Bytes],
 ) -> Result<slotlab_common::model::Config, CommandError> {
-    let mut asked: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
+    let mut changes: Vec<(&'static ConfigDirective, String, String)> = Vec::new();
     for pair in words.as_chunks::<2>().0 {
         let name = text(&pair[0]);
         let Some(directive) = node.profile.directive(&name) else {
@@ -158,14 +158,14 @@ fn apply_changes(
                 "ERR Unknown option or number of arguments for CONFIG SET - '{name}'"
             )));
         };
-        if asked.iter().any(|(other, ..)| other.name == directive.name) {
+        if changes.iter().any(|(other, ..)| other.name == directive.name) {
             return Err(set_error(&name, "duplicate parameter"));
         }
-        asked.push((directive, name, text(&pair[1])));
+        changes.push((directive, name, text(&pair[1])));
     }
     let mut config = node.config.clone();
-    for (directive, name, value) in asked {
-        config.set(directive, &value).map_err(|why| set_error(&name, &why.to_string()))?;
+    for (directive, name, value) in changes {
+        config.set(directive, &value).map_err(|error| set_error(&name, &error.to_string()))?;
         let is_new = config.read(directive) != node.config.read(directive);
         // `protected-mode` is not simulated: no client is refused for being remote.
         let protects = directive.name == "protected-mode" && value.eq_ignore_ascii_case("yes");
@@ -178,8 +178,8 @@ fn apply_changes(
     Ok(config)
 }
 
-fn set_error(name: &str, why: &str) -> CommandError {
+fn set_error(name: &str, reason: &str) -> CommandError {
     CommandError::text(format!(
-        "ERR CONFIG SET failed (possibly related to argument '{name}') - {why}"
+        "ERR CONFIG SET failed (possibly related to argument '{name}') - {reason}"
     ))
 }

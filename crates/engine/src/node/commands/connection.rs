@@ -121,14 +121,14 @@ fn ping(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     if 2 < call.argv.len() {
         return CommandError::WrongArity("ping".into()).into();
     }
-    let said = call.argv.get(1).cloned();
+    let message = call.argv.get(1).cloned();
     let client = node.clients.get(call.conn);
-    let old = client.is_some_and(|client| client.protocol == Protocol::Resp2);
-    if old && node.clients.subscriptions.count(call.conn) != 0 {
-        let said = Reply::Bulk(said.unwrap_or_default());
-        return Reply::Array(vec![Reply::bulk("pong"), said]).into();
+    let is_resp2 = client.is_some_and(|client| client.protocol == Protocol::Resp2);
+    if is_resp2 && node.clients.subscriptions.count(call.conn) != 0 {
+        let message = Reply::Bulk(message.unwrap_or_default());
+        return Reply::Array(vec![Reply::bulk("pong"), message]).into();
     }
-    said.map_or(Reply::Simple("PONG".into()), Reply::Bulk).into()
+    message.map_or(Reply::Simple("PONG".into()), Reply::Bulk).into()
 }
 
 /// Checks a password. In Redis: `ACLAuthenticateUser`.
@@ -265,7 +265,7 @@ fn quit(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 fn select(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     match int(&call.argv[1]) {
-        Err(refused) => refused.into(),
+        Err(parse_error) => parse_error.into(),
         Ok(0) => Reply::OK.into(),
         Ok(index) if (1..node.config.number("cluster-databases").unwrap_or(1)).contains(&index) => {
             CommandError::text("ERR other databases are not simulated").into()
@@ -325,17 +325,17 @@ fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     };
     let id = match int(&call.argv[2]) {
         Ok(id) => id,
-        Err(refused) => return refused.into(),
+        Err(parse_error) => return parse_error.into(),
     };
-    let waits = |client: &Client| client.id as i64 == id && client.may_be_unblocked();
-    let Some(conn) = node.clients.iter().find(|(_, client)| waits(client)).map(|(conn, _)| conn)
+    let is_target = |client: &Client| client.id as i64 == id && client.may_be_unblocked();
+    let Some(conn) = node.clients.iter().find(|(_, client)| is_target(client)).map(|(conn, _)| conn)
     else {
         return Reply::Int(0).into();
     };
     let command = node.clients.get(conn).map_or("", |client| client.last_command);
     if with_error {
-        let why = Reply::error("UNBLOCKED client unblocked via CLIENT UNBLOCK");
-        node.unblock(call.now, conn, why, call.out);
+        let error_reply = Reply::error("UNBLOCKED client unblocked via CLIENT UNBLOCK");
+        node.unblock(call.now, conn, error_reply, call.out);
     } else {
         node.end_of_wait(call.now, conn, call.out);
     }

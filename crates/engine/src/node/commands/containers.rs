@@ -101,8 +101,8 @@ fn no_samples(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 /// one bucket. A container's name selects all its subcommands.
 fn histogram(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let row = |(name, calls): (&'static str, u64)| {
-        let steps = Reply::Map(vec![(Reply::Int(1), Reply::Int(calls as i64))]);
-        let rows = [("calls", Reply::Int(calls as i64)), ("histogram_usec", steps)];
+        let buckets = Reply::Map(vec![(Reply::Int(1), Reply::Int(calls as i64))]);
+        let rows = [("calls", Reply::Int(calls as i64)), ("histogram_usec", buckets)];
         let rows = rows.map(|(name, value)| (Reply::bulk(name), value));
         (Reply::bulk(name), Reply::Map(rows.into()))
     };
@@ -111,12 +111,12 @@ fn histogram(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         [] => timed().map(row).collect(),
         names => {
             let names = names.iter().map(|name| lower(name));
-            let meant = |wanted: &str, name: &str| {
+            let selects = |wanted: &str, name: &str| {
                 name.strip_prefix(wanted)
                     .is_some_and(|rest| rest.is_empty() || rest.starts_with('|'))
             };
             names
-                .flat_map(|name| timed().filter(move |(own, _)| meant(&name, own)).map(row))
+                .flat_map(|name| timed().filter(move |(command_name, _)| selects(&name, command_name)).map(row))
                 .collect()
         }
     };
@@ -132,7 +132,7 @@ fn memory_usage(node: &mut Node, call: &mut Call<'_>) -> Outcome {
                 Ok(0) => samples = usize::MAX,
                 Ok(count) if 0 < count => samples = usize::try_from(count).unwrap_or(usize::MAX),
                 Ok(_) => return CommandError::Syntax.into(),
-                Err(refused) => return refused.into(),
+                Err(error) => return error.into(),
             },
             _ => return CommandError::Syntax.into(),
         }

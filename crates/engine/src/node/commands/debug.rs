@@ -40,10 +40,10 @@ pub(super) fn debug(node: &mut Node, call: &mut Call<'_>) -> Outcome {
                 node.cluster.drop_packets(number);
                 Reply::OK.into()
             }
-            Err(refused) => refused.into(),
+            Err(error) => error.into(),
         },
-        ("clusterlink", [kill, way, id]) if is_keyword(kill, "kill") => {
-            kill_link(node, &way.clone(), &id.clone(), call).into()
+        ("clusterlink", [kill, direction, id]) if is_keyword(kill, "kill") => {
+            kill_link(node, &direction.clone(), &id.clone(), call).into()
         }
         ("set-active-expire", [on]) => {
             node.clients.active_expire = leading_float(&text(on)) != 0.0;
@@ -101,28 +101,28 @@ fn populate(node: &mut Node, count: &Bytes, rest: &[Bytes]) -> CommandResult {
 /// Whether the node stays within the limits. Its present keys count, so that repeating the command does not evade them.
 fn fits_bulk_limit(node: &Node, count: u64, prefix: &str, size: u64) -> bool {
     let value_bytes = if size == 0 { format!("value:{count}").len() as u64 } else { size };
-    let each = value_bytes + format!("{prefix}:{count}").len() as u64;
-    if MAX_BULK_KEYS < count || MAX_BULK_BYTES < count.saturating_mul(each) {
+    let bytes_per_key = value_bytes + format!("{prefix}:{count}").len() as u64;
+    if MAX_BULK_KEYS < count || MAX_BULK_BYTES < count.saturating_mul(bytes_per_key) {
         return false;
     }
     let is_new = |n: &u64| node.keyspace.get(format!("{prefix}:{n}").as_bytes()).is_none();
-    let new = (0..count).filter(is_new).count() as u64;
-    node.keyspace.len() as u64 + new <= MAX_BULK_KEYS
-        && node.keyspace.approximate_bytes() + new * each <= MAX_BULK_BYTES
+    let new_keys = (0..count).filter(is_new).count() as u64;
+    node.keyspace.len() as u64 + new_keys <= MAX_BULK_KEYS
+        && node.keyspace.approximate_bytes() + new_keys * bytes_per_key <= MAX_BULK_BYTES
 }
 
 /// `DEBUG CLUSTERLINK KILL TO|FROM|ALL`. For an unknown direction Redis sends two replies. A client would take the
 /// second for the next command's reply, so only one is sent here.
-fn kill_link(node: &mut Node, way: &[u8], id: &[u8], call: &mut Call<'_>) -> CommandResult {
+fn kill_link(node: &mut Node, direction: &[u8], id: &[u8], call: &mut Call<'_>) -> CommandResult {
     if !node.config.cluster_enabled {
         let text = "ERR Debug option only available for cluster mode enabled setup!";
         return Err(CommandError::text(text));
     }
     let peer = require_node(node, id)?;
-    let (to, from) = (is_keyword(way, "to"), is_keyword(way, "from"));
-    let both = is_keyword(way, "all");
+    let (to, from) = (is_keyword(direction, "to"), is_keyword(direction, "from"));
+    let both = is_keyword(direction, "all");
     if !(to || from || both) {
-        return Err(CommandError::text(format!("ERR Unknown direction {}", text(way))));
+        return Err(CommandError::text(format!("ERR Unknown direction {}", text(direction))));
     }
     node.cluster.kill_links(peer, to || both, from || both, call.out);
     Ok(Reply::OK)

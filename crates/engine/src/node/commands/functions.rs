@@ -59,17 +59,17 @@ fn fcall(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 /// `FUNCTION STATS`: no function is running, and the only engine, Lua, has no libraries.
 fn stats(_: &mut Node, _: &mut Call<'_>) -> Outcome {
-    let named = |name: &'static str, value| (Reply::bulk(name), value);
-    let nothing = ["libraries_count", "functions_count"].map(|name| named(name, Reply::Int(0)));
-    let engines = Reply::Map(vec![named("LUA", Reply::Map(nothing.to_vec()))]);
-    Reply::Map(vec![named("running_script", Reply::Nil), named("engines", engines)]).into()
+    let field = |name: &'static str, value| (Reply::bulk(name), value);
+    let zero_counts = ["libraries_count", "functions_count"].map(|name| field(name, Reply::Int(0)));
+    let engines = Reply::Map(vec![field("LUA", Reply::Map(zero_counts.to_vec()))]);
+    Reply::Map(vec![field("running_script", Reply::Nil), field("engines", engines)]).into()
 }
 
 /// `FUNCTION FLUSH`. It counts as a change even though there is nothing to delete.
 fn flush(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     match &argv[2..] {
         [] => {}
-        [how] if is_keyword(how, "async") || is_keyword(how, "sync") => {}
+        [mode] if is_keyword(mode, "async") || is_keyword(mode, "sync") => {}
         [_] => {
             return Err(CommandError::text("ERR FUNCTION FLUSH only supports SYNC|ASYNC option"));
         }

@@ -104,8 +104,8 @@ pub(crate) fn command_of(argv: &Argv) -> Option<&'static Command> {
 /// If `argv` is empty.
 pub fn keys_of(argv: &Argv) -> Vec<Bytes> {
     let Some(command) = command_of(argv) else { return Vec::new() };
-    let places = command.keys.indices(argv);
-    places.into_iter().filter_map(|at| argv.get(at).cloned()).collect()
+    let positions = command.keys.indices(argv);
+    positions.into_iter().filter_map(|at| argv.get(at).cloned()).collect()
 }
 
 #[cfg(test)]

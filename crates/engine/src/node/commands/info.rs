@@ -41,14 +41,14 @@ const SECTIONS: [(&str, Section); 13] = [
 const ON_DEMAND: [&str; 2] = ["Commandstats", "Latencystats"];
 
 pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let asked: Vec<String> = call.argv[1..].iter().map(|word| lower(word)).collect();
-    let has = |words: &[&str]| asked.iter().any(|word| words.contains(&word.as_str()));
+    let requested: Vec<String> = call.argv[1..].iter().map(|word| lower(word)).collect();
+    let has = |words: &[&str]| requested.iter().any(|word| words.contains(&word.as_str()));
     let all = has(&["all", "everything"]);
-    let usual = asked.is_empty() || has(&["default"]);
+    let wants_default = requested.is_empty() || has(&["default"]);
     let mut text = String::new();
     for (name, section) in SECTIONS {
-        let by_default = usual && !ON_DEMAND.contains(&name);
-        if all || by_default || asked.contains(&name.to_lowercase()) {
+        let by_default = wants_default && !ON_DEMAND.contains(&name);
+        if all || by_default || requested.contains(&name.to_lowercase()) {
             let gap = if text.is_empty() { "" } else { "\r\n" };
             let _ = write!(text, "{gap}# {name}\r\n{}", section(node, call.now));
         }
@@ -62,7 +62,7 @@ fn lines(fields: &[(&str, &str)]) -> String {
 
 fn server(node: &Node, now: Time) -> String {
     let mode = if node.config.cluster_enabled { "cluster" } else { "standalone" };
-    let up = now.unix_s().saturating_sub(node.started.unix_s());
+    let uptime_s = now.unix_s().saturating_sub(node.started.unix_s());
     lines(&[
         ("redis_version", VERSION),
         ("redis_git_sha1", "00000000"),
@@ -80,8 +80,8 @@ fn server(node: &Node, now: Time) -> String {
         ("run_id", &node.run_id.to_string()),
         ("tcp_port", &node.config.port.to_string()),
         ("server_time_usec", &now.0.to_string()),
-        ("uptime_in_seconds", &up.to_string()),
-        ("uptime_in_days", &(up / 86_400).to_string()),
+        ("uptime_in_seconds", &uptime_s.to_string()),
+        ("uptime_in_days", &(uptime_s / 86_400).to_string()),
         ("hz", &node.config.hz.to_string()),
         ("configured_hz", &node.config.hz.to_string()),
         ("lru_clock", &(now.unix_s() & 0xFF_FFFF).to_string()),
@@ -128,7 +128,7 @@ fn memory(node: &Node, _: Time) -> String {
         "mem_cluster_links" => node.cluster.links_memory(),
         _ => 0,
     };
-    let known = |name: &&'static str| match (*name, name.strip_suffix("_human")) {
+    let value_of = |name: &&'static str| match (*name, name.strip_suffix("_human")) {
         (_, Some(name)) => human_bytes(number(name)),
         ("maxmemory_policy", _) => setting("maxmemory-policy"),
         ("mem_allocator", _) => "jemalloc-5.3.0".into(),
@@ -137,7 +137,7 @@ fn memory(node: &Node, _: Time) -> String {
         (name, _) if name.ends_with("_ratio") => "1.00".into(),
         (name, _) => number(name).to_string(),
     };
-    MEMORY.iter().map(|name| format!("{name}:{}\r\n", known(name))).collect()
+    MEMORY.iter().map(|name| format!("{name}:{}\r\n", value_of(name))).collect()
 }
 
 /// Formats a size such as `1.81M`. In Redis: `bytesToHuman`.
@@ -204,8 +204,8 @@ const MEMORY: [&str; 51] = [
 ];
 
 fn persistence(node: &Node, now: Time) -> String {
-    let own = node.persistence();
-    let stats = own.stats();
+    let state = node.persistence();
+    let stats = state.stats();
     let (saving, rewriting) = (stats.snapshot.current_s(now), stats.rewrite.current_s(now));
     let seconds = |span: Option<u64>| span.map_or("-1".into(), |span| span.to_string());
     lines(&[
@@ -217,9 +217,9 @@ fn persistence(node: &Node, now: Time) -> String {
         ("current_fork_perc", "0.00"),
         ("current_save_keys_processed", "0"),
         ("current_save_keys_total", "0"),
-        ("rdb_changes_since_last_save", &own.changes().to_string()),
+        ("rdb_changes_since_last_save", &state.changes().to_string()),
         ("rdb_bgsave_in_progress", if saving.is_some() { "1" } else { "0" }),
-        ("rdb_last_save_time", &own.saved_at().unix_s().to_string()),
+        ("rdb_last_save_time", &state.saved_at().unix_s().to_string()),
         ("rdb_last_bgsave_status", "ok"),
         ("rdb_last_bgsave_time_sec", &seconds(stats.snapshot.last_s())),
         ("rdb_current_bgsave_time_sec", &seconds(saving)),
@@ -252,7 +252,7 @@ fn counters(node: &Node, now: Time) -> String {
     let [input, output] = stats.traffic(replication);
     let [commands, input_rate, output_rate, repl_input_rate, repl_output_rate] = stats.rates();
     let [over_limit_now, over_limit_total] = stats.over_maxmemory_ms(now);
-    let known = |name: &str| match name {
+    let count_of = |name: &str| match name {
         "tracking_total_keys" => keys as u64,
         "tracking_total_items" => items as u64,
         "tracking_total_prefixes" => prefixes as u64,
@@ -290,7 +290,7 @@ fn counters(node: &Node, now: Time) -> String {
         "instantaneous_output_kbps" => kilobytes(output_rate),
         "instantaneous_input_repl_kbps" => kilobytes(repl_input_rate),
         "instantaneous_output_repl_kbps" => kilobytes(repl_output_rate),
-        name => known(name).to_string(),
+        name => count_of(name).to_string(),
     };
     COUNTERS.iter().map(|&name| format!("{name}:{}\r\n", value(name))).collect()
 }

@@ -106,7 +106,7 @@ impl KeySpec {
         if len <= last || last < first || len <= first || self.has("incomplete") {
             return Err(KeySpecError);
         }
-        Ok((first..=last).step_by(step.max(1) as usize).map(|place| place as usize).collect())
+        Ok((first..=last).step_by(step.max(1) as usize).map(|index| index as usize).collect())
     }
 }
 
@@ -136,12 +136,12 @@ impl BeginSearch {
                 let len = words.len() as i64;
                 // The last argument is never the keyword, nor is the second when searching backwards: no key could
                 // follow.
-                let from_there: Vec<i64> = match start {
+                let search_order: Vec<i64> = match start {
                     1.. => (start..len - 1).collect(),
                     _ => (2..=len + start).rev().collect(),
                 };
                 let found =
-                    from_there.into_iter().find(|&at| is_keyword(&words[at as usize], keyword));
+                    search_order.into_iter().find(|&at| is_keyword(&words[at as usize], keyword));
                 Ok(found.map(|at| at + 1))
             }
         }

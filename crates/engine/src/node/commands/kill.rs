@@ -60,9 +60,9 @@ impl Filter {
     }
 
     fn matches(&self, candidate: &Candidate, me: ConnId) -> bool {
-        let same = |wanted: &Option<String>, is: &str| wanted.as_ref().is_none_or(|w| w == is);
-        same(&self.address, &candidate.address)
-            && same(&self.local, &candidate.local)
+        let is_unset_or_equal = |wanted: &Option<String>, actual: &str| wanted.as_ref().is_none_or(|w| w == actual);
+        is_unset_or_equal(&self.address, &candidate.address)
+            && is_unset_or_equal(&self.local, &candidate.local)
             && self.id.is_none_or(|id| candidate.id == Some(id))
             && self.client_type.is_none_or(|of_type| of_type == candidate.client_type)
             && (self.user.is_none() || self.user == candidate.user)

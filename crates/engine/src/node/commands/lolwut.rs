@@ -21,7 +21,7 @@ fn lolwut(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let version = match &call.argv[1..] {
         [word, version, ..] if is_keyword(word, "version") => match int(version) {
             Ok(version) => version as u32,
-            Err(refused) => return refused.into(),
+            Err(error) => return error.into(),
         },
         _ => major,
     };

@@ -4,7 +4,7 @@
 //! `facts.txt` has a block for each command and subcommand: its name, a line for each property, then its arguments as a
 //! tree. It is recorded from a real server (`REWRITE=1 cargo test --test live facts`). It is stored as plain text
 //! because the web server compresses it as well as a custom format would. The command summaries are Slotlab's own
-//! (`words::summary`).
+//! (`primitives::summary`).
 //!
 //! In Redis: `addReplyCommandDocs`, `addReplyCommandArgList` (server.c), `src/commands/*.json`.
 
@@ -43,11 +43,11 @@ pub(super) struct CommandMetadata(&'static str);
 impl MetadataTable {
     /// Parses the embedded metadata files.
     pub(super) fn read() -> MetadataTable {
-        let named = |block: &'static str| {
+        let parse_block = |block: &'static str| {
             block.split_once('\n').map(|(name, rest)| (name, CommandMetadata(rest)))
         };
         MetadataTable(
-            TEXT.split("\n\n").chain(NEWER_COMMANDS.split("\n\n")).filter_map(named).gather(),
+            TEXT.split("\n\n").chain(NEWER_COMMANDS.split("\n\n")).filter_map(parse_block).gather(),
         )
     }
     /// The metadata of one command. Empty if it has none.
@@ -61,11 +61,11 @@ impl MetadataTable {
     }
     /// A command's `COMMAND DOCS` entry.
     pub(super) fn documentation(&self, command: &Command) -> Reply {
-        let about = self.of(command);
+        let metadata = self.of(command);
         let field = |name: &&'static str| {
             let value = match *name {
                 "summary" => Reply::bulk(summary::of(command.name)),
-                _ => about.documentation(name)?,
+                _ => metadata.documentation(name)?,
             };
             Some((Reply::bulk(*name), value))
         };
@@ -97,7 +97,7 @@ impl CommandMetadata {
     }
     /// Whether it is in a category.
     pub(super) fn is_in(self, category: &str) -> bool {
-        self.categories().any(|own| own == category)
+        self.categories().any(|name| name == category)
     }
     /// The command tips, which are hints for cluster clients and proxies.
     pub(super) fn tips(self) -> impl Iterator<Item = &'static str> {
@@ -126,15 +126,15 @@ impl CommandMetadata {
 
 /// Parses a history line: a version, and what changed in it.
 fn parse_history_line(line: &'static str) -> Option<Reply> {
-    let (version, what) = line.split_once(' ')?;
-    Some(Reply::Array(vec![Reply::bulk(version), Reply::bulk(what)]))
+    let (version, change) = line.split_once(' ')?;
+    Some(Reply::Array(vec![Reply::bulk(version), Reply::bulk(change)]))
 }
 
 /// Parses the arguments at one indentation depth, including their nested arguments.
 fn arguments(lines: &mut Peekable<impl Iterator<Item = &'static str>>, depth: usize) -> Reply {
-    let is_here = |line: &&str| line.len() - line.trim_start_matches(' ').len() == depth;
+    let is_at_depth = |line: &&str| line.len() - line.trim_start_matches(' ').len() == depth;
     let mut all = Vec::new();
-    while let Some(line) = lines.next_if(is_here) {
+    while let Some(line) = lines.next_if(is_at_depth) {
         let mut cells = line[depth..].split('\t');
         let name = cells.next().unwrap_or_default();
         let kind = cells.next().unwrap_or_default();

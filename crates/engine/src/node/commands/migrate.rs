@@ -35,10 +35,10 @@ const DEFAULT_TIMEOUT: i64 = 1000;
 fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let request = match parse(&call.argv) {
         Ok(request) => request,
-        Err(refused) => return refused.into(),
+        Err(error) => return error.into(),
     };
-    let expired = node.expired_key_policy(call.now);
-    let mut db = Db::new(&mut node.keyspace, call.now, &mut node.rng, expired, true);
+    let expiry_policy = node.expired_key_policy(call.now);
+    let mut db = Db::new(&mut node.keyspace, call.now, &mut node.rng, expiry_policy, true);
     db.enabled_events = node.config.notify_keyspace_events;
     let keys: Vec<Bytes> = request.keys.iter().filter(|key| db.look_up(key)).cloned().collect();
     let effects = db.finish(&call.argv);
@@ -56,9 +56,9 @@ fn migrate(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     }
     node.clients.block(call.conn, Blocked::Migration);
     let request = MigrateRequest { keys, ..request };
-    let (by, target) = ((call.conn, call.argv.clone()), SocketAddr::new(ip, port));
+    let (requester, target) = ((call.conn, call.argv.clone()), SocketAddr::new(ip, port));
     node.in_migrations(call.now, call.out, |migrations, cx| {
-        migrations.begin(by, target, request, cx)
+        migrations.begin(requester, target, request, cx)
     });
     Outcome::Blocked
 }
@@ -158,12 +158,12 @@ impl Node {
     fn record_finished_command(
         &mut self,
         now: Time,
-        by: ConnId,
+        conn: ConnId,
         argv: &Argv,
         reply: &Reply,
         out: &mut Outbox,
     ) {
-        self.show_command_of(now, by, argv, out);
+        self.show_command_of(now, conn, argv, out);
         if let Ok(command) = look_up(self.profile, argv) {
             self.clients.stats.count_call(command.name, Outcome::Reply(reply.clone()).status());
         }

@@ -94,7 +94,7 @@ impl Outcome {
 
 impl From<CommandResult> for Outcome {
     fn from(answer: CommandResult) -> Outcome {
-        Outcome::Reply(answer.unwrap_or_else(|refused| Reply::error(refused.to_string())))
+        Outcome::Reply(answer.unwrap_or_else(|failure| Reply::error(failure.to_string())))
     }
 }
 
@@ -105,8 +105,8 @@ impl From<Reply> for Outcome {
 }
 
 impl From<CommandError> for Outcome {
-    fn from(refused: CommandError) -> Outcome {
-        Outcome::from(Err(refused))
+    fn from(failure: CommandError) -> Outcome {
+        Outcome::from(Err(failure))
     }
 }
 

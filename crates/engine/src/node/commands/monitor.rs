@@ -75,12 +75,12 @@ impl Node {
         argv: &Argv,
         out: &mut Outbox,
     ) {
-        let (Some(by), Ok(command)) = (self.clients.peer(conn), look_up(self.profile, argv)) else {
+        let (Some(source), Ok(command)) = (self.clients.peer(conn), look_up(self.profile, argv)) else {
             return;
         };
         if !self.clients.monitors.is_empty() {
             self.in_clients(now, out, |clients, cx| {
-                clients.feed_monitors(Some(line(now, &by.to_string(), command, argv)), cx)
+                clients.feed_monitors(Some(line(now, &source.to_string(), command, argv)), cx)
             });
         }
     }
@@ -118,22 +118,22 @@ pub(super) fn monitor_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> 
 }
 
 fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
-    let by = match call.monitor_source {
+    let source = match call.monitor_source {
         MonitorSource::ByScript => "lua".to_owned(),
         MonitorSource::ByClient | MonitorSource::AlreadyShown => {
             clients.peer(call.conn)?.to_string()
         }
     };
-    Some(line(call.now, &by, call.command, &call.argv))
+    Some(line(call.now, &source, call.command, &call.argv))
 }
 
 /// Formats a line such as `1700000000.000000 [0 127.0.0.1:50000] "get" "key"`.
-fn line(now: Time, by: &str, command: &Command, argv: &Argv) -> Reply {
-    let mut text = format!("{}.{:06} [0 {by}]", now.0 / 1_000_000, now.0 % 1_000_000).into_bytes();
-    let secret = secret_indices(command, argv);
-    for (place, word) in argv.iter().enumerate() {
+fn line(now: Time, source: &str, command: &Command, argv: &Argv) -> Reply {
+    let mut text = format!("{}.{:06} [0 {source}]", now.0 / 1_000_000, now.0 % 1_000_000).into_bytes();
+    let redacted = secret_indices(command, argv);
+    for (index, word) in argv.iter().enumerate() {
         text.push(b' ');
-        quote::quoted(if secret.contains(&place) { REDACTED } else { word }, &mut text);
+        quote::quoted(if redacted.contains(&index) { REDACTED } else { word }, &mut text);
     }
     Reply::Simple(Bytes::from(text))
 }
@@ -159,17 +159,17 @@ pub(super) fn secret_indices(command: &Command, argv: &Argv) -> Vec<usize> {
 }
 
 fn secret_values(argv: &Argv, mut at: usize, options: &[OptionSpec]) -> Vec<usize> {
-    let mut places = Vec::new();
+    let mut indices = Vec::new();
     while let Some(word) = argv.get(at) {
         let known = options.iter().find(|(name, ..)| is_keyword(word, name));
-        let Some((_, values, secret)) = known.filter(|(_, values, _)| at + values < argv.len())
+        let Some((_, values, is_secret)) = known.filter(|(_, values, _)| at + values < argv.len())
         else {
             break;
         };
-        if *secret {
-            places.extend(at + 1..=at + values);
+        if *is_secret {
+            indices.extend(at + 1..=at + values);
         }
         at += 1 + values;
     }
-    places
+    indices
 }

@@ -109,18 +109,18 @@ fn unsubscribe(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outco
 
 fn publish(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outcome {
     let (channel, message) = (call.argv[1].clone(), call.argv[2].clone());
-    let shard = kind == ChannelKind::Shard;
-    let heard = node.in_clients(call.now, call.out, |clients, cx| {
-        clients.deliver_published(&channel, &message, shard, cx)
+    let is_shard = kind == ChannelKind::Shard;
+    let receivers = node.in_clients(call.now, call.out, |clients, cx| {
+        clients.deliver_published(&channel, &message, is_shard, cx)
     });
     if node.config.cluster_enabled {
         node.in_cluster(call.now, call.out, |cluster, cx| {
-            cluster.publish(channel, message, shard, cx)
+            cluster.publish(channel, message, is_shard, cx)
         });
     } else {
         node.clients.effects.push(call.argv.clone());
     }
-    Reply::Int(heard as i64).into()
+    Reply::Int(receivers as i64).into()
 }
 
 fn list(node: &mut Node, call: &mut Call<'_>, kind: ChannelKind) -> Outcome {

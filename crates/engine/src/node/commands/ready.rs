@@ -30,13 +30,13 @@ impl Node {
     }
 
     fn serve_key(&mut self, now: Time, key: &Bytes, out: &mut Outbox) {
-        let holds = self.with_keyspace(now, |db| db.value(key).map(|value| value.type_name()));
+        let value_type = self.with_keyspace(now, |db| db.value(key).map(|value| value.type_name()));
         self.propagate_effects(now, out);
-        for (place, conn) in self.clients.waiting_for(key) {
+        for (queued_seq, conn) in self.clients.waiting_for(key) {
             let blocked = self.clients.get(conn).and_then(|client| client.blocked.clone());
             match blocked {
-                Some(Blocked::Keys { operation, keys, seq: still, .. }) if still == place => {
-                    self.serve_one(now, conn, (operation, &keys), (key, holds), out);
+                Some(Blocked::Keys { operation, keys, seq: current_seq, .. }) if current_seq == queued_seq => {
+                    self.serve_one(now, conn, (operation, &keys), (key, value_type), out);
                 }
                 // Serving an earlier client has already ended this wait.
                 _ => {}
@@ -48,22 +48,22 @@ impl Node {
         &mut self,
         now: Time,
         conn: ConnId,
-        (wants, keys): (BlockedOperation, &[Bytes]),
-        (key, holds): (&Bytes, Option<&'static str>),
+        (operation, keys): (BlockedOperation, &[Bytes]),
+        (key, value_type): (&Bytes, Option<&'static str>),
         out: &mut Outbox,
     ) {
-        match wants {
-            BlockedOperation::Pop(argv) if holds == Some(popped_type(&argv)) => {
+        match operation {
+            BlockedOperation::Pop(argv) if value_type == Some(popped_type(&argv)) => {
                 self.retry_pop(now, conn, with_only_key(&argv, key), out);
             }
             BlockedOperation::Pop(_) => {}
-            BlockedOperation::Read(reader) if holds == Some("stream") => {
+            BlockedOperation::Read(reader) if value_type == Some("stream") => {
                 let answer = self.with_keyspace(now, |db| reader.serve(db, keys, key));
                 self.propagate_write(now, conn, out);
                 match answer {
                     Ok(None) => {}
                     Ok(Some(reply)) => self.serve(now, conn, reader.command(), reply, out),
-                    Err(refused) => self.serve(now, conn, reader.command(), error(&refused), out),
+                    Err(failure) => self.serve(now, conn, reader.command(), error(&failure), out),
                 }
             }
             BlockedOperation::Read(reader) if reader.group.is_some() => {
@@ -115,8 +115,8 @@ impl Node {
     }
 }
 
-fn error(refused: &CommandError) -> Reply {
-    Reply::error(refused.to_string())
+fn error(failure: &CommandError) -> Reply {
+    Reply::error(failure.to_string())
 }
 
 /// The type of value that a blocking pop command takes from.

@@ -104,8 +104,8 @@ pub(super) fn not_busy(_: &mut Node, _: &mut Call<'_>) -> Outcome {
 }
 
 fn exists(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let is_kept = |digest: &Bytes| Reply::Int(node.scripts.0.contains_key(&lower(digest)).into());
-    Reply::Array(call.argv[2..].iter().map(is_kept).collect()).into()
+    let cached_reply = |digest: &Bytes| Reply::Int(node.scripts.0.contains_key(&lower(digest)).into());
+    Reply::Array(call.argv[2..].iter().map(cached_reply).collect()).into()
 }
 
 fn flush(node: &mut Node, call: &mut Call<'_>) -> Outcome {
@@ -145,6 +145,7 @@ fn run_cached(node: &mut Node, call: &mut Call<'_>, digest: &str) -> CommandResu
     })
 }
 
+/// The validated `numkeys` argument, such as the 1 of `EVAL script 1 key arg`.
 fn key_count(call: &Call<'_>) -> Result<usize, CommandError> {
     match int(&call.argv[2])? {
         ..0 => Err(CommandError::text("ERR Number of keys can't be negative")),

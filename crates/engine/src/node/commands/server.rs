@@ -147,11 +147,11 @@ fn psync(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         return CommandError::text(EXTERNAL_REPLICA).into();
     }
     let peer = node.clients.peer(call.conn);
-    let enlisted = node.in_replication(call.now, call.out, |replication, cx| {
+    let outcome = node.in_replication(call.now, call.out, |replication, cx| {
         replication.psync(call.conn, peer, &call.argv, cx)
     });
-    match enlisted {
-        Err(refused) => return refused.into(),
+    match outcome {
+        Err(error) => return error.into(),
         Ok(PsyncOutcome::NeedsFork) => node.fork_for_replicas(call.now, call.out),
         Ok(PsyncOutcome::Continue | PsyncOutcome::WaitForFork) => {}
     }
@@ -182,7 +182,7 @@ fn wait(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     }
     let wanted = match int(&call.argv[1]) {
         Ok(wanted) => wanted,
-        Err(refused) => return refused.into(),
+        Err(error) => return error.into(),
     };
     let timeout = match int(&call.argv[2]) {
         Ok(ms) if ms < 0 => return CommandError::text("ERR timeout is negative").into(),

@@ -75,12 +75,12 @@ impl SlowLog {
         config: &Config,
     ) {
         let limit = config.slowlog_slower_than;
-        let skips =
+        let is_skipped =
             call.command.flags.has(CommandFlags::SKIP_SLOWLOG) || *outcome == Outcome::Blocked;
-        let own = call.out.effects.get(before..).unwrap_or_default();
-        let took_us: u64 = own.iter().map(slept_us).sum();
+        let new_effects = call.out.effects.get(before..).unwrap_or_default();
+        let took_us: u64 = new_effects.iter().map(slept_us).sum();
 
-        if !skips && u64::try_from(limit).is_ok_and(|limit| limit <= took_us) {
+        if !is_skipped && u64::try_from(limit).is_ok_and(|limit| limit <= took_us) {
             // A script runs as a separate client, which has no address or name.
             let client = clients.get(call.conn);
             let client = client.filter(|_| call.monitor_source != MonitorSource::ByScript);
@@ -108,15 +108,15 @@ fn slept_us(effect: &Effect) -> u64 {
 /// A request's arguments as they are logged: redacted and truncated.
 fn logged_args(call: &Call<'_>) -> Vec<Bytes> {
     let secret = secret_indices(call.command, &call.argv);
-    let cut = |(place, word): (usize, &Bytes)| match word.len() {
-        _ if secret.contains(&place) => Bytes::from_static(REDACTED),
+    let logged_arg = |(index, word): (usize, &Bytes)| match word.len() {
+        _ if secret.contains(&index) => Bytes::from_static(REDACTED),
         0..=MAX_WORD_LEN => word.clone(),
         len => {
             let more = format!("... ({} more bytes)", len - MAX_WORD_LEN);
             [&word[..MAX_WORD_LEN], more.as_bytes()].concat().into()
         }
     };
-    let mut words: Vec<Bytes> = call.argv.iter().take(MAX_WORDS).enumerate().map(cut).collect();
+    let mut words: Vec<Bytes> = call.argv.iter().take(MAX_WORDS).enumerate().map(logged_arg).collect();
     if MAX_WORDS < call.argv.len()
         && let Some(last) = words.last_mut()
     {

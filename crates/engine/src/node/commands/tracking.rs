@@ -71,8 +71,8 @@ impl Options {
             ));
         }
         let id = int(id)?;
-        let there = u64::try_from(id).ok().filter(|id| node.clients.with_id(*id).is_some());
-        there.ok_or_else(|| {
+        let existing_id = u64::try_from(id).ok().filter(|id| node.clients.with_id(*id).is_some());
+        existing_id.ok_or_else(|| {
             CommandError::text("ERR The client ID you want redirect to does not exist")
         })
     }
@@ -86,9 +86,9 @@ impl Options {
         }
     }
 
-    /// Checks that the options are compatible with each other and with the current tracking mode, `now`.
-    fn check(&self, now: Option<TrackingMode>) -> Result<(), CommandError> {
-        let broadcasts = now.map(|mode| mode == TrackingMode::Broadcast);
+    /// Checks that the options are compatible with each other and with the `current` tracking mode.
+    fn check(&self, current: Option<TrackingMode>) -> Result<(), CommandError> {
+        let broadcasts = current.map(|mode| mode == TrackingMode::Broadcast);
         let why = match self {
             Options { broadcast: false, prefixes, .. } if !prefixes.is_empty() => {
                 "ERR PREFIX option requires BCAST mode to be enabled"
@@ -104,8 +104,8 @@ impl Options {
                 "ERR You can't specify both OPTIN mode and OPTOUT mode"
             }
             Options { opt_in, opt_out, .. }
-                if *opt_in && now == Some(TrackingMode::OptOut)
-                    || *opt_out && now == Some(TrackingMode::OptIn) =>
+                if *opt_in && current == Some(TrackingMode::OptOut)
+                    || *opt_out && current == Some(TrackingMode::OptIn) =>
             {
                 "ERR You can't switch OPTIN/OPTOUT mode before disabling tracking for this client, \
                  and then re-enabling it with a different mode."
@@ -115,9 +115,9 @@ impl Options {
         Err(CommandError::text(why))
     }
 
-    /// The error for the first pair of overlapping prefixes, and whether it prevents tracking from being enabled. `own`
-    /// are the client's existing prefixes.
-    fn collision(&self, own: &[Bytes]) -> Option<(CommandError, bool)> {
+    /// The error for the first pair of overlapping prefixes, and whether it prevents tracking from being enabled.
+    /// `existing` are the prefixes that the client already has.
+    fn collision(&self, existing: &[Bytes]) -> Option<(CommandError, bool)> {
         let overlap = |a: &Bytes, b: &Bytes| a.starts_with(b) || b.starts_with(a);
         let error = |given: &Bytes, which: &str, other: &Bytes| {
             CommandError::text(format!(
@@ -127,13 +127,13 @@ impl Options {
                 text(other)
             ))
         };
-        for (place, given) in self.prefixes.iter().enumerate() {
-            if let Some(other) = own.iter().find(|other| overlap(other, given)) {
+        for (index, given) in self.prefixes.iter().enumerate() {
+            if let Some(other) = existing.iter().find(|other| overlap(other, given)) {
                 return Some((error(given, "an existing", other), true));
             }
-            let mut later = self.prefixes[place + 1..].iter();
+            let mut later = self.prefixes[index + 1..].iter();
             if let Some(other) = later.find(|other| overlap(other, given)) {
-                return Some((error(given, "another provided", other), place == 0));
+                return Some((error(given, "another provided", other), index == 0));
             }
         }
         None
@@ -143,7 +143,7 @@ impl Options {
 fn tracking(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let options = match Options::read(node, &call.argv[3..]) {
         Ok(options) => options,
-        Err(refused) => return refused.into(),
+        Err(error) => return error.into(),
     };
     match &call.argv[2] {
         word if is_keyword(word, "off") => {
@@ -157,18 +157,18 @@ fn tracking(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 fn turn_on(node: &mut Node, call: &mut Call<'_>, options: Options) -> Outcome {
     let client = node.clients.get(call.conn);
-    let now = client.and_then(|client| client.tracking.as_ref()).map(|tracking| tracking.mode);
-    if let Err(refused) = options.check(now) {
-        return refused.into();
+    let current_mode = client.and_then(|client| client.tracking.as_ref()).map(|tracking| tracking.mode);
+    if let Err(error) = options.check(current_mode) {
+        return error.into();
     }
     if options.broadcast
-        && let Some((refused, is_obstacle)) =
+        && let Some((error, is_obstacle)) =
             options.collision(&node.clients.tracked_keys.prefixes_of(call.conn))
     {
         if is_obstacle {
-            return refused.into();
+            return error.into();
         }
-        node.reply(call.now, call.conn, Reply::error(refused.to_string()), call.out);
+        node.reply(call.now, call.conn, Reply::error(error.to_string()), call.out);
     }
     enable(node, call.conn, options);
     Reply::OK.into()
@@ -191,6 +191,7 @@ fn enable(node: &mut Node, conn: ConnId, options: Options) {
     }
 }
 
+/// The ID of the client that gets the invalidations: 0 without a redirection, -1 if tracking is off.
 fn redirect(node: &Node, conn: ConnId) -> i64 {
     let tracking = node.clients.get(conn).and_then(|client| client.tracking.as_ref());
     tracking.map_or(-1, |tracking| tracking.redirect as i64)
@@ -260,8 +261,8 @@ pub(super) fn remember_keys(node: &mut Node, call: &Call<'_>) {
         // For a script, its declared keys are tracked, whichever keys it actually reads.
         MonitorSource::ByScript => node.clients.tracked_keys.declared.clone(),
         MonitorSource::ByClient | MonitorSource::AlreadyShown => {
-            let places = call.command.keys.indices(&call.argv);
-            places.into_iter().filter_map(|at| call.argv.get(at).cloned()).collect()
+            let indices = call.command.keys.indices(&call.argv);
+            indices.into_iter().filter_map(|at| call.argv.get(at).cloned()).collect()
         }
     };
     let id = client.id;

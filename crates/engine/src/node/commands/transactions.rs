@@ -100,13 +100,13 @@ fn exec(node: &mut Node, call: &mut Call<'_>) -> Outcome {
     let Some(transaction) = client.transaction.take() else {
         return CommandError::text("ERR EXEC without MULTI").into();
     };
-    let touched = client.watch_broken || a_watch_expired;
+    let is_key_changed = client.watch_broken || a_watch_expired;
     client.discard();
     if transaction.broken {
         return CommandError::text("EXECABORT Transaction discarded because of previous errors.")
             .into();
     }
-    if touched {
+    if is_key_changed {
         return Reply::NilArray.into();
     }
     node.clients.begin_execution(call.conn, transaction);
@@ -153,9 +153,9 @@ fn no_longer_allowed(denial: Denial) -> Reply {
 /// Whether a watched key has expired since `WATCH`, which counts as a change.
 fn watch_expired(node: &Node, now: Time, conn: ConnId) -> bool {
     let Some(client) = node.clients.get(conn) else { return false };
-    let past =
+    let expired_since =
         |watched: &Watched| !watched.had_expired && is_expired(&node.keyspace, now, &watched.key);
-    client.watched.iter().any(past)
+    client.watched.iter().any(expired_since)
 }
 
 fn is_expired(keyspace: &Keyspace, now: Time, key: &Bytes) -> bool {

@@ -111,16 +111,16 @@ impl Users {
         command: &Command,
         words: &[Bytes],
     ) -> Result<(), Denial> {
-        let Some(facts) = self.metadata.as_deref().filter(|_| !user.is_unrestricted()) else {
+        let Some(metadata) = self.metadata.as_deref().filter(|_| !user.is_unrestricted()) else {
             return Ok(());
         };
-        if !command.flags.has(CommandFlags::NO_AUTH) && !may_run(facts, user, command, words.get(1))
+        if !command.flags.has(CommandFlags::NO_AUTH) && !may_run(metadata, user, command, words.get(1))
         {
             return Err(Denial::Command);
         }
-        for (at, uses) in keys_and_flags(facts, command, words) {
-            let writes = ["insert", "update", "delete"].iter().any(|way| uses.contains(way));
-            if !user.may_access(&words[at], uses.contains("access"), writes) {
+        for (at, key_flags) in keys_and_flags(metadata, command, words) {
+            let writes = ["insert", "update", "delete"].iter().any(|flag| key_flags.contains(flag));
+            if !user.may_access(&words[at], key_flags.contains("access"), writes) {
                 return Err(Denial::Key(at));
             }
         }
@@ -148,18 +148,18 @@ impl Users {
     pub(super) fn command_rules(&self, user: &AclUser) -> Vec<String> {
         let sign = |allow| if allow { '+' } else { '-' };
         let mut rules = vec![format!("{}@all", sign(user.all_commands))];
-        let Some(facts) = self.metadata.as_deref() else { return rules };
+        let Some(metadata) = self.metadata.as_deref() else { return rules };
         let mut rebuilt = user.clone();
-        rebuilt.commands = category_rules(facts, user);
+        rebuilt.commands = category_rules(metadata, user);
         let mut first_arguments = Vec::new();
         for row in all_rows() {
-            let allowed = may_run(facts, user, row, None);
-            if allowed != may_run(facts, &rebuilt, row, None) {
+            let allowed = may_run(metadata, user, row, None);
+            if allowed != may_run(metadata, &rebuilt, row, None) {
                 rebuilt.commands.push((allowed, row.name.to_owned()));
             }
             let is_exception = |(_, subject): &&(bool, String)| {
                 let argument = first_argument(subject, row).map(|it| Bytes::from(it.to_owned()));
-                !allowed && argument.is_some() && may_run(facts, user, row, argument.as_ref())
+                !allowed && argument.is_some() && may_run(metadata, user, row, argument.as_ref())
             };
             first_arguments.extend(user.commands.iter().filter(is_exception));
         }
@@ -190,19 +190,19 @@ pub(crate) fn accepts_replica(master: Option<&Node>, config: &Config, replica: &
     };
     let restriction = users.metadata.as_deref().zip(find(b"psync"));
     user.is_some_and(|user| {
-        restriction.is_none_or(|(facts, psync)| may_run(facts, user, psync, None))
+        restriction.is_none_or(|(metadata, psync)| may_run(metadata, user, psync, None))
     })
 }
 
 /// Whether the user's command rules allow the command. The last matching rule decides.
 fn may_run(
-    facts: &MetadataTable,
+    metadata: &MetadataTable,
     user: &AclUser,
     command: &Command,
     argument: Option<&Bytes>,
 ) -> bool {
-    let is_about_it = |(_, subject): &&(bool, String)| match subject.strip_prefix('@') {
-        Some(category) => is_covered(facts, command, category),
+    let applies = |(_, subject): &&(bool, String)| match subject.strip_prefix('@') {
+        Some(category) => is_covered(metadata, command, category),
         None => {
             let wanted = first_argument(subject, command).zip(argument);
             subject == command.name
@@ -210,7 +210,7 @@ fn may_run(
                 || wanted.is_some_and(|(wanted, given)| is_keyword(given, wanted))
         }
     };
-    user.commands.iter().rfind(is_about_it).map_or(user.all_commands, |(allow, _)| *allow)
+    user.commands.iter().rfind(applies).map_or(user.all_commands, |(allow, _)| *allow)
 }
 
 /// Extracts the first-argument restriction of a rule for this command, such as the `0` of `select|0`.
@@ -219,22 +219,22 @@ fn first_argument<'a>(subject: &'a str, command: &Command) -> Option<&'a str> {
 }
 
 /// A rule about a category also covers the subcommands of a container in it.
-fn is_covered(facts: &MetadataTable, command: &Command, category: &str) -> bool {
+fn is_covered(metadata: &MetadataTable, command: &Command, category: &str) -> bool {
     let container = || find(command.container().as_bytes());
-    facts.of(command).is_in(category)
-        || command.name.contains('|') && container().is_some_and(|it| facts.of(it).is_in(category))
+    metadata.of(command).is_in(category)
+        || command.name.contains('|') && container().is_some_and(|it| metadata.of(it).is_in(category))
 }
 
 /// The categories in which most commands differ from the user's `@all`, the best fit first.
-fn category_rules(facts: &MetadataTable, user: &AclUser) -> Vec<(bool, String)> {
+fn category_rules(metadata: &MetadataTable, user: &AclUser) -> Vec<(bool, String)> {
     let allow = !user.all_commands;
     // Each command, and whether it differs in a way that no chosen category explains.
     let mut rows: Vec<(&Command, bool)> =
-        all_rows().map(|row| (row, may_run(facts, user, row, None) == allow)).collect();
+        all_rows().map(|row| (row, may_run(metadata, user, row, None) == allow)).collect();
     let mut rules = Vec::new();
     loop {
         let fit = |category: &'static str| {
-            let members = rows.iter().filter(|(row, _)| facts.of(row).is_in(category));
+            let members = rows.iter().filter(|(row, _)| metadata.of(row).is_in(category));
             let (hits, misses) = members.fold((0, 0), |(hits, misses), (_, differs)| {
                 if *differs { (hits + 1, misses) } else { (hits, misses + 1) }
             });
@@ -243,7 +243,7 @@ fn category_rules(facts: &MetadataTable, user: &AclUser) -> Vec<(bool, String)> 
         let best = AclUser::CATEGORIES.into_iter().filter_map(fit).min_by_key(|(fit, _)| *fit);
         let Some((_, category)) = best else { return rules };
         for (row, differs) in &mut rows {
-            *differs &= !is_covered(facts, row, category);
+            *differs &= !is_covered(metadata, row, category);
         }
         rules.push((allow, format!("@{category}")));
     }

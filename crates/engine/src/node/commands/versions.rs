@@ -64,11 +64,11 @@ pub(super) fn rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
 
 /// Finds a request's entry among those that `profile` adds or replaces.
 pub(super) fn find(profile: Profile, argv: &[bytes::Bytes]) -> Option<&'static Command> {
-    let is = |at: usize, name: &str| {
+    let has_word = |at: usize, name: &str| {
         argv.get(at).is_some_and(|word| word.eq_ignore_ascii_case(name.as_bytes()))
     };
     rows(profile).find(|row| match row.name.split_once('|') {
-        Some((container, name)) => is(0, container) && is(1, name),
-        None => is(0, row.name),
+        Some((container, name)) => has_word(0, container) && has_word(1, name),
+        None => has_word(0, row.name),
     })
 }

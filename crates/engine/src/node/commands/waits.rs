@@ -108,10 +108,10 @@ impl Node {
         &mut self,
         call: &Call<'_>,
         offset: u64,
-        ms: u64,
+        timeout_ms: u64,
         wait: Wait,
     ) -> Outcome {
-        let until = (ms != 0).then(|| call.now + Millis(ms.min(u64::from(u32::MAX))));
+        let until = (timeout_ms != 0).then(|| call.now + Millis(timeout_ms.min(u64::from(u32::MAX))));
         self.clients.block(call.conn, Blocked::Replicas { wanted: i64::MAX, offset, until });
         self.waits.pending.insert(call.conn, (offset, wait));
         self.replication.want_acks();
@@ -146,12 +146,12 @@ impl Node {
 
     /// Answers the clients whose waits are over.
     pub(super) fn serve_replica_waits(&mut self, now: Time, out: &mut Outbox) {
-        let over = self
+        let satisfied = self
             .waits
             .pending
             .iter()
             .filter(|(_, (offset, wait))| self.is_wait_satisfied(*offset, wait));
-        for conn in over.map(|(conn, _)| *conn).collect::<Vec<_>>() {
+        for conn in satisfied.map(|(conn, _)| *conn).collect::<Vec<_>>() {
             self.end_replica_wait(now, conn, out);
         }
     }

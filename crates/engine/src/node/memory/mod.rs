@@ -165,7 +165,7 @@ impl Node {
         now: Time,
         (name, keys): (&str, KeyPositions),
         argv: &Argv,
-        answer: &mut CommandResult,
+        result: &mut CommandResult,
     ) {
         let Some(memory) = &mut self.memory else { return };
         if !NO_TOUCH.contains(&name) && !name.starts_with("object|") {
@@ -177,7 +177,7 @@ impl Node {
         }
         self.measure_changes(now);
         if let Some(memory) = &mut self.memory {
-            memory.complete(now, name, argv, answer);
+            memory.complete(now, name, argv, result);
         }
     }
 
@@ -263,25 +263,25 @@ impl Memory {
 
     /// Handles the parts of `OBJECT` and `RESTORE` that need access times and frequencies, which the keyspace does not
     /// store.
-    fn complete(&mut self, now: Time, name: &str, argv: &Argv, answer: &mut CommandResult) {
+    fn complete(&mut self, now: Time, name: &str, argv: &Argv, result: &mut CommandResult) {
         let settings = self.settings;
         let is_lfu = settings.order == EvictionOrder::Lfu;
         let number = match name {
-            "object|freq" | "object|idletime" if *answer == Ok(Reply::Nil) => None,
+            "object|freq" | "object|idletime" if *result == Ok(Reply::Nil) => None,
             "object|freq" if is_lfu => {
                 self.with_key(&argv[2], |usage| usage.frequency(now, &settings).into())
             }
             "object|idletime" if is_lfu => {
-                return *answer = Err(CommandError::text(IDLE_TIME_NOT_TRACKED));
+                return *result = Err(CommandError::text(IDLE_TIME_NOT_TRACKED));
             }
             "object|idletime" => {
                 self.with_key(&argv[2], |usage| now.unix_s().saturating_sub(usage.used_at / 1000))
             }
-            "restore" | "restore-asking" if answer.is_ok() => return self.restore(now, argv),
+            "restore" | "restore-asking" if result.is_ok() => return self.restore(now, argv),
             _ => None,
         };
         if let Some(number) = number {
-            *answer = Ok(Reply::Int(number as i64));
+            *result = Ok(Reply::Int(number as i64));
         }
     }
 

@@ -74,18 +74,18 @@ impl Usage {
         self.bytes -= usage.bytes;
         usage.bytes = entry.map_or(0, |entry| estimate_memory(key, entry, in_cluster));
         self.bytes += usage.bytes;
-        let belongs = [entry.is_some(), entry.is_some_and(|entry| entry.expires.is_some())];
-        for (which, list) in self.lists.iter_mut().enumerate() {
-            match (usage.indices[which], belongs[which]) {
+        let in_list = [entry.is_some(), entry.is_some_and(|entry| entry.expires.is_some())];
+        for (list_ix, list) in self.lists.iter_mut().enumerate() {
+            match (usage.indices[list_ix], in_list[list_ix]) {
                 (None, true) => {
-                    usage.indices[which] = Some(list.len());
+                    usage.indices[list_ix] = Some(list.len());
                     list.push(key.clone());
                 }
                 (Some(index), false) => {
-                    usage.indices[which] = None;
+                    usage.indices[list_ix] = None;
                     list.swap_remove(index);
                     if let Some(moved) = list.get(index).and_then(|key| self.by_key.get_mut(key)) {
-                        moved.indices[which] = Some(index);
+                        moved.indices[list_ix] = Some(index);
                     }
                 }
                 (None, false) | (Some(_), true) => {}
@@ -104,8 +104,8 @@ impl Usage {
         settings: &Settings,
         rng: &mut Rng,
     ) -> Option<Bytes> {
-        let which = usize::from(settings.volatile_only);
-        let list = &self.lists[which];
+        let list_ix = usize::from(settings.volatile_only);
+        let list = &self.lists[list_ix];
         if list.is_empty() {
             return None;
         }
@@ -117,11 +117,11 @@ impl Usage {
             EvictionOrder::Lru | EvictionOrder::Lfu => {}
         }
         let by_key = &self.by_key;
-        self.pool.retain(|key| by_key.get(key).is_some_and(|usage| usage.indices[which].is_some()));
+        self.pool.retain(|key| by_key.get(key).is_some_and(|usage| usage.indices[list_ix].is_some()));
         // Redis samples neighbours in its hash table, so it sees every key of a small one.
-        let few = list.len() <= settings.samples;
+        let samples_all = list.len() <= settings.samples;
         for key in list.iter().take(settings.samples) {
-            let key = if few { key } else { sample() };
+            let key = if samples_all { key } else { sample() };
             if !self.pool.contains(key) {
                 self.pool.push(key.clone());
             }

@@ -42,13 +42,13 @@ fn bulk_text(value: impl ToString) -> Reply {
 
 /// CLUSTER MIGRATION IMPORT, STATUS and CANCEL.
 fn migration(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
-    let wanted = match &call.argv[3..] {
+    let wanted_id = match &call.argv[3..] {
         _ if is_keyword(&call.argv[2], "import") => return import(node, call),
         [all] if is_keyword(all, "all") => None,
         [word, id] if is_keyword(word, "id") => Some(text(id)),
         _ => return refuse("ERR unknown argument"),
     };
-    let is_wanted = |job: &MigrationJob| wanted.as_ref().is_none_or(|id| job.id.to_string() == *id);
+    let is_wanted = |job: &MigrationJob| wanted_id.as_ref().is_none_or(|id| job.id.to_string() == *id);
     match lower(&call.argv[2]).as_str() {
         "status" => Ok(Reply::Array(
             node.slot_migrations().iter().filter(|job| is_wanted(job)).map(task_status).collect(),
@@ -78,10 +78,10 @@ fn import(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
                 "ERR start slot number {first} is greater than end slot number {last}"
             ));
         }
-        if let Some(again) =
+        if let Some(duplicate) =
             (first.number()..=last.number()).filter_map(Slot::new).find(|slot| !slots.insert(*slot))
         {
-            return refuse(format!("ERR Slot {again} specified multiple times"));
+            return refuse(format!("ERR Slot {duplicate} specified multiple times"));
         }
     }
     let source = check_import(node, &slots)?;
@@ -126,6 +126,7 @@ fn check_import(node: &Node, slots: &SlotSet) -> Result<PeerIx, CommandError> {
     }
 }
 
+/// A job's entry in Redis's `CLUSTER MIGRATION STATUS`.
 fn task_status(job: &MigrationJob) -> Reply {
     let time = |at: Time| Reply::Int(at.unix_ms() as i64);
     map(vec![
@@ -218,6 +219,7 @@ fn check_export(
     }
 }
 
+/// Parses `NODE id`. Returns the target's ID and the remaining arguments.
 fn read_target<'a>(node: &Node, words: &'a [Bytes]) -> Result<(NodeId, &'a [Bytes]), CommandError> {
     let [word, name, rest @ ..] = words else { return Err(CommandError::Syntax) };
     match NodeId::from_hex(name).and_then(|id| node.cluster.find(&id)) {
@@ -242,6 +244,7 @@ fn cancel_exports(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     Ok(Reply::OK)
 }
 
+/// A job's entry in Valkey's `CLUSTER GETSLOTMIGRATIONS`.
 fn job_status(job: &MigrationJob) -> Reply {
     let time = |at: Time| Reply::Int(at.unix_s() as i64);
     let mut fields = vec![

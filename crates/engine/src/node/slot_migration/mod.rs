@@ -48,8 +48,9 @@ impl SlotMigrations {
         self.jobs.iter().filter(|job| job.is_active())
     }
 
-    fn position(&self, wanted: impl Fn(&MigrationJob) -> bool) -> Option<usize> {
-        self.jobs.iter().position(|job| job.is_active() && wanted(job))
+    /// The index in `jobs` of the first active job that matches.
+    fn position(&self, predicate: impl Fn(&MigrationJob) -> bool) -> Option<usize> {
+        self.jobs.iter().position(|job| job.is_active() && predicate(job))
     }
 }
 
@@ -90,13 +91,13 @@ impl Node {
         act: impl FnOnce(&mut Node, &mut MigrationJob, &mut Outbox),
     ) {
         let mut job = self.slot_migrations.jobs.remove(at);
-        let before = job.state;
+        let old_state = job.state;
         act(self, &mut job, out);
-        out.availability_changed |= job.state != before;
-        let all = &mut self.slot_migrations;
-        all.jobs.insert(at, job);
-        all.is_active = all.jobs.iter().any(MigrationJob::is_active);
-        all.pauses_writes = all.jobs.iter().any(|job| job.paused_since.is_some());
+        out.availability_changed |= job.state != old_state;
+        let migrations = &mut self.slot_migrations;
+        migrations.jobs.insert(at, job);
+        migrations.is_active = migrations.jobs.iter().any(MigrationJob::is_active);
+        migrations.pauses_writes = migrations.jobs.iter().any(|job| job.paused_since.is_some());
     }
 
     fn with_active_jobs(
@@ -120,10 +121,10 @@ impl Node {
     ) {
         let limits =
             ["cluster-slot-migration-max-archived-tasks", "cluster-slot-migration-log-max-len"];
-        let mut left = limits.iter().find_map(|name| self.config.number(name)).unwrap_or(0);
+        let mut archive_room = limits.iter().find_map(|name| self.config.number(name)).unwrap_or(0);
         self.slot_migrations.jobs.retain(|old| {
-            left -= i64::from(!old.is_active());
-            old.is_active() || 0 <= left && old.id != job.id
+            archive_room -= i64::from(!old.is_active());
+            old.is_active() || 0 <= archive_room && old.id != job.id
         });
         self.slot_migrations.jobs.insert(0, job);
         out.availability_changed = true;
@@ -192,24 +193,24 @@ impl Node {
         let at = self.slot_migrations.position(|job| job.uses(conn));
         let Some(words) = message_of(&command) else {
             if let Some(job) = at.map(|at| &mut self.slot_migrations.jobs[at]) {
-                let list = if job.rdb_conn == Some(conn) {
+                let buffer = if job.rdb_conn == Some(conn) {
                     Arc::make_mut(&mut job.snapshot)
                 } else {
                     &mut job.stream
                 };
                 self.clients.stats.slot_import_bytes += command.encoded_len();
-                list.push(command);
+                buffer.push(command);
             }
             return;
         };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();
         let Some(at) = at else {
-            let answered = match self.migration_kind() {
+            let result = match self.migration_kind() {
                 Some(Pull) => pull::accept(self, now, conn, &words, out),
                 Some(Push) => push::accept(self, now, conn, &words, out),
                 _ => Err("ERR unknown subcommand 'SYNCSLOTS'. Try CLUSTER HELP.".into()),
             };
-            return answered
+            return result
                 .unwrap_or_else(|error| send_message(conn, &format!("ERROR {error}"), out));
         };
         self.with_job(at, out, |node, job, out| {

@@ -29,8 +29,8 @@ fn log(out: &mut Outbox, text: impl std::fmt::Display) {
     out.log.write(Notice, text);
 }
 
-fn log_event(job: &MigrationJob, event: &str, more: &str, out: &mut Outbox) {
-    log(out, format_args!("{} {event} for slots: {}{more}", title(job), job.ranges));
+fn log_event(job: &MigrationJob, event: &str, suffix: &str, out: &mut Outbox) {
+    log(out, format_args!("{} {event} for slots: {}{suffix}", title(job), job.ranges));
 }
 
 pub(super) fn log_created(job: &MigrationJob, out: &mut Outbox) {
@@ -96,17 +96,17 @@ pub(super) fn disconnected(
     node: &mut Node,
     job: &mut MigrationJob,
     now: Time,
-    (conn, why): (ConnId, Option<&str>),
+    (conn, connect_error): (ConnId, Option<&str>),
     out: &mut Outbox,
 ) {
-    match (job.state, why) {
+    match (job.state, connect_error) {
         // The target closes when it takes over; the source learns the result from the bus.
-        (StreamEof, _) => job.conn = job.conn.filter(|own| *own != conn),
-        (_, Some(why)) => fail(
+        (StreamEof, _) => job.conn = job.conn.filter(|main_conn| *main_conn != conn),
+        (_, Some(connect_error)) => fail(
             node,
             job,
             now,
-            &format!("Main channel - Failed to sync with source node: {why}"),
+            &format!("Main channel - Failed to sync with source node: {connect_error}"),
             out,
         ),
         (AccumulateBuffer, None) => fail(node, job, now, "RDB channel - Connection is closed", out),
@@ -219,7 +219,7 @@ pub(super) fn receive(
     words: &[&str],
     out: &mut Outbox,
 ) {
-    let replied = |to: &str, what: &str, out: &mut Outbox| {
+    let log_reply = |to: &str, what: &str, out: &mut Outbox| {
         log(out, format_args!("Source node replied to {to}, {what} can continue..."))
     };
     match (job.state, words) {
@@ -231,25 +231,25 @@ pub(super) fn receive(
             fail(node, job, now, &why, out);
         }
         (AuthReply, ["OK"]) => {
-            replied("AUTH command", "syncslots", out);
+            log_reply("AUTH command", "syncslots", out);
             job.state = HandshakeReply;
             job.send(now, "CONF", out);
         }
         (HandshakeReply, ["OK"]) => {
-            replied("SYNCSLOTS CONF command", "syncslots", out);
+            log_reply("SYNCSLOTS CONF command", "syncslots", out);
             job.state = SyncslotsReply;
             job.send(now, &format!("SYNC {} {} {}", job.id, job.target, job.bounds()), out);
         }
         (SyncslotsReply, ["OK"]) => {
-            replied("SYNCSLOTS SYNC", "syncslots", out);
+            log_reply("SYNCSLOTS SYNC", "syncslots", out);
             (job.state, job.rdb_conn) = (InitRdbChannel, node.connect_job(job, out));
         }
         (InitRdbChannel, ["OK"]) => {
-            replied("AUTH command", "syncslots rdb channel operation", out);
+            log_reply("AUTH command", "syncslots rdb channel operation", out);
             job.send_on(job.rdb_conn, now, &format!("RDBCHANNEL {}", job.id), out);
         }
         (InitRdbChannel, ["SLOTSSNAPSHOT"]) => {
-            replied("SLOTSSNAPSHOT", "syncing slots snapshot", out);
+            log_reply("SLOTSSNAPSHOT", "syncing slots snapshot", out);
             job.state = AccumulateBuffer;
         }
         (AccumulateBuffer, ["SNAPSHOT-EOF"]) => acknowledge(job, now, out),

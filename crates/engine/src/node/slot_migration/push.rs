@@ -81,6 +81,7 @@ fn hex(text: &str) -> String {
     text.bytes().map(|byte| format!("{byte:02x}")).collect()
 }
 
+/// Checks the credentials of `ESTABLISH`: `user password` in hex, or `-` for none.
 fn check_login(node: &Node, login: &str) -> Result<(), &'static str> {
     let byte = |at| u8::from_str_radix(login.get(at..at + 2)?, 16).ok();
     let text: Vec<u8> = (0..login.len()).step_by(2).filter_map(byte).collect();
@@ -327,6 +328,7 @@ impl Node {
     }
 }
 
+/// How long the source may pause writes: twice `cluster-manual-failover-timeout`.
 pub(super) fn longest_pause(node: &Node) -> Millis {
     Millis(2 * node.config.number("cluster-manual-failover-timeout").unwrap_or(0).unsigned_abs())
 }

@@ -44,9 +44,9 @@ impl DataSide for OtherSubsystems<'_> {
         self.replication.require_full_sync();
     }
 
-    fn draw(&mut self, consequence: ClusterEffect<'_>, cx: &mut StepContext<'_>) {
+    fn draw(&mut self, effect: ClusterEffect<'_>, cx: &mut StepContext<'_>) {
         *self.is_idle = false;
-        match consequence {
+        match effect {
             ClusterEffect::Replicate { master, at } => self.follow(master, at, cx),
             ClusterEffect::BecomeMaster => {
                 self.in_replication(NodeId::ZERO, cx, Replication::stop_replicating)
@@ -80,11 +80,11 @@ impl OtherSubsystems<'_> {
         act: impl FnOnce(&mut Replication, &mut SyncContext<'_>) -> T,
     ) -> T {
         let mut cx = cx.with(ReplicationIo { master, dropped: Vec::new() });
-        let done = act(self.replication, &mut cx);
+        let result = act(self.replication, &mut cx);
         for conn in cx.others.dropped {
             self.clients.closed(conn);
         }
-        done
+        result
     }
 
     pub(super) fn disconnect(&mut self, conn: ConnId, cx: &mut StepContext<'_>) {
@@ -95,6 +95,7 @@ impl OtherSubsystems<'_> {
         }
     }
 
+    /// Makes this node a replica of `master`, whose address is `at`, and disconnects blocked clients.
     fn follow(&mut self, master: NodeId, at: HostPort, cx: &mut StepContext<'_>) {
         self.in_replication(master, cx, Replication::leave_master);
         // Clients that only wait for a pause to end stay connected, and are redirected later.

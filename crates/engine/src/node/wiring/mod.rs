@@ -14,6 +14,8 @@
 //! | `persistence` | `InMemory`: keys and replication history | `Restored`, `Disk` |
 //! | `clients` | `ReplicaLinks` | `CloseMode` |
 //! | `migrate` | The keys | `Migrated` |
+//!
+//! Each `in_…` method runs `act` on one subsystem with its context, such as `in_cluster(now, out, Cluster::cron)`.
 
 mod cluster_effects;
 mod connections;
@@ -108,6 +110,7 @@ impl Node {
         );
     }
 
+    /// Borrows the cluster, the subsystems that it can affect, and a context separately.
     #[inline]
     fn subsystems<'a>(
         &'a mut self,

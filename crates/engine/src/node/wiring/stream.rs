@@ -28,12 +28,12 @@ impl Node {
 
     /// Appends the effects of one transaction: bare if it is one command, else between MULTI and EXEC.
     pub(in crate::node) fn propagate_all(&mut self, now: Time, effects: &[Argv], out: &mut Outbox) {
-        let wrapped = 1 < effects.len();
-        if wrapped {
+        let needs_multi = 1 < effects.len();
+        if needs_multi {
             self.propagate(now, &Argv::from("MULTI"), out);
         }
         effects.iter().for_each(|command| self.propagate(now, command, out));
-        if wrapped {
+        if needs_multi {
             self.propagate(now, &Argv::from("EXEC"), out);
         }
     }

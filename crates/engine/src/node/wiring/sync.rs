@@ -75,8 +75,8 @@ impl Node {
 
     /// Whether a dataset is loaded directly from the socket, without an RDB file. In Redis: `useDisklessLoad`.
     fn loads_from_socket(&self) -> bool {
-        let way = self.config.get("repl-diskless-load");
-        way.as_deref() == Some("on-empty-db") && self.keyspace.is_empty()
+        let setting = self.config.get("repl-diskless-load");
+        setting.as_deref() == Some("on-empty-db") && self.keyspace.is_empty()
     }
 
     /// Whether a dataset is still being read into memory. In Redis: `processEventsWhileBlocked`, which runs

@@ -28,8 +28,8 @@ pub fn fingerprint(world: &World, log: &[Entry]) -> u64 {
         out.display(&format_args!("{} {}\n", ix.0, node.cluster().topology()));
         out.line(&[&node.disk()]);
     }
-    for (note, message) in world.packets() {
-        out.line(&[&note, &message]);
+    for (packet, message) in world.packets() {
+        out.line(&[&packet, &message]);
     }
     out.line(&[&world.now().0, &world.packets_sent()]);
     out.finish()

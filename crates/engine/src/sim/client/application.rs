@@ -154,7 +154,7 @@ impl World {
         trace: &mut Trace<'_>,
     ) {
         let node = self.accepting_node(conn);
-        let is_gone = self.connections.get(conn).is_none();
+        let is_conn_gone = self.connections.get(conn).is_none();
         let Some(ApplicationClient { sockets, nodes, .. }) = self.application_mut(client) else {
             return;
         };
@@ -182,7 +182,7 @@ impl World {
                 let (is_reset, unanswered) =
                     (socket.is_reset, std::mem::take(&mut socket.unanswered));
                 // If the server's endpoint is still open, keep the socket, because closing it must send a packet.
-                if is_gone {
+                if is_conn_gone {
                     sockets.remove(index);
                 }
                 self.record_no_reply(unanswered);
@@ -402,8 +402,8 @@ impl World {
             let host = address.host();
             // The name of a stopped container does not resolve.
             let ip = self.resolve(client.place, &host).or_else(|| {
-                let named = self.spec.namespaces.iter().find(|it| it.names.contains(&host))?;
-                Some(named.addresses.first()?.1)
+                let namespace = self.spec.namespaces.iter().find(|it| it.names.contains(&host))?;
+                Some(namespace.addresses.first()?.1)
             })?;
             self.server_at(client.place, SocketAddrV4::new(ip, address.port()))
         })

@@ -55,7 +55,7 @@ impl World {
     ) -> ClientId {
         let conn = self.connections.allocate_id();
         let place = Place::Host;
-        let outside = ExternalClient {
+        let external = ExternalClient {
             conn,
             open: false,
             queued: Vec::new(),
@@ -63,7 +63,7 @@ impl World {
             has_partial_reply: false,
             is_reset: false,
         };
-        let client = self.clients.add(place, ClientKind::External(outside));
+        let client = self.clients.add(place, ClientKind::External(external));
         let end = EndpointOwner::Client(client);
         let because = Some(because);
         self.dial(&Dial { conn, end, place, source: None, to, port: Port::Client }, because, log);
@@ -78,11 +78,11 @@ impl World {
         because: Option<EntryId>,
         log: &mut dyn Log,
     ) {
-        let Some(outside) = self.external_mut(client) else { return };
-        if !outside.open {
-            return outside.queued.push(bytes);
+        let Some(external) = self.external_mut(client) else { return };
+        if !external.open {
+            return external.queued.push(bytes);
         }
-        let to = outside.conn.other();
+        let to = external.conn.other();
         self.transmit(to, Payload::from(ClientData::Bytes(bytes)), because, log);
     }
 
@@ -93,9 +93,9 @@ impl World {
 
     /// Whether a network rule refuses the host's connections to the server at an address.
     pub fn rejects_host(&self, at: SocketAddrV4) -> bool {
-        let verdict = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
+        let rule_effect = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
         matches!(
-            self.listener_for_host(at).map(verdict),
+            self.listener_for_host(at).map(rule_effect),
             Some(RuleEffect::Reject | RuleEffect::Reset)
         )
     }
@@ -112,8 +112,8 @@ impl World {
     /// Marks a connection so that an external client or an application sees its close as a reset. Other clients cannot
     /// tell the difference.
     pub(in crate::sim) fn end_with_reset(&mut self, conn: ConnId) {
-        if let Some(outside) = self.external_at(conn) {
-            outside.is_reset = true;
+        if let Some(external) = self.external_at(conn) {
+            external.is_reset = true;
         } else if let Some(EndpointOwner::Client(client)) =
             self.connections.get(conn).map(|it| it.ends[0])
         {
@@ -123,23 +123,23 @@ impl World {
 
     /// Accounts for a reply to an external client, and returns whether to transmit it now.
     pub(in crate::sim) fn accepts_external_reply(&mut self, to: ConnId, payload: &Payload) -> bool {
-        let refused = self.has_refused(to);
-        let Some(outside) = self.external_at(to) else { return true };
+        let is_blocked = self.has_refused(to);
+        let Some(external) = self.external_at(to) else { return true };
         let bytes = buffered_len(payload);
-        if refused || !outside.has_partial_reply && SEND_BUFFER_BYTES <= outside.unread {
+        if is_blocked || !external.has_partial_reply && SEND_BUFFER_BYTES <= external.unread {
             self.refuse(to, payload.clone(), 0);
             return false;
         }
-        let again = outside.has_partial_reply;
-        outside.unread += if again { 0 } else { bytes };
-        let over = outside.unread.saturating_sub(SEND_BUFFER_BYTES);
-        outside.has_partial_reply = over != 0;
-        if over != 0 {
-            self.refuse(to, payload.clone(), bytes.saturating_sub(over));
+        let is_retry = external.has_partial_reply;
+        external.unread += if is_retry { 0 } else { bytes };
+        let excess = external.unread.saturating_sub(SEND_BUFFER_BYTES);
+        external.has_partial_reply = excess != 0;
+        if excess != 0 {
+            self.refuse(to, payload.clone(), bytes.saturating_sub(excess));
         } else {
             self.clear_blocked_write(to);
         }
-        !again
+        !is_retry
     }
 
     /// Records that an external client's real socket has accepted `bytes` of its replies.
@@ -149,9 +149,9 @@ impl World {
         bytes: u64,
         log: &mut dyn Log,
     ) {
-        let Some(outside) = self.external_mut(client) else { return };
-        outside.unread = outside.unread.saturating_sub(bytes);
-        let conn = outside.conn;
+        let Some(external) = self.external_mut(client) else { return };
+        external.unread = external.unread.saturating_sub(bytes);
+        let conn = external.conn;
         if self.has_blocked_sender(conn) {
             self.notify_writable(conn, log);
         }
@@ -163,8 +163,8 @@ impl World {
         if !self.has_refused(to) {
             return 0;
         }
-        let outside = self.external_at(to);
-        usize::from(outside.is_some_and(|outside| std::mem::take(&mut outside.has_partial_reply)))
+        let external = self.external_at(to);
+        usize::from(external.is_some_and(|external| std::mem::take(&mut external.has_partial_reply)))
     }
 
     fn external_at(&mut self, to: ConnId) -> Option<&mut ExternalClient> {
@@ -182,7 +182,7 @@ impl World {
 
     fn external_mut(&mut self, client: ClientId) -> Option<&mut ExternalClient> {
         match &mut self.clients.all.get_mut(&client)?.kind {
-            ClientKind::External(outside) => Some(outside),
+            ClientKind::External(external) => Some(external),
             ClientKind::Direct(_)
             | ClientKind::Program(_)
             | ClientKind::Script(_)
@@ -198,10 +198,10 @@ impl World {
     ) {
         match event {
             ClientEvent::Connected => {
-                let Some(outside) = self.external_mut(client) else { return };
-                outside.open = true;
+                let Some(external) = self.external_mut(client) else { return };
+                external.open = true;
                 let because = trace.caused_by();
-                for bytes in std::mem::take(&mut outside.queued) {
+                for bytes in std::mem::take(&mut external.queued) {
                     self.send_external_bytes(client, bytes, because, trace.log);
                 }
             }
@@ -222,9 +222,9 @@ impl World {
                 if self.external_mut(client).is_some_and(|it| it.is_reset || !it.open) {
                     trace.log.connection_reset(client);
                 }
-                let cut =
-                    self.external_mut(client).is_some_and(|outside| outside.has_partial_reply);
-                trace.log.hung_up(client, cut);
+                let is_mid_reply =
+                    self.external_mut(client).is_some_and(|external| external.has_partial_reply);
+                trace.log.hung_up(client, is_mid_reply);
                 self.end_client(client, trace.log);
             }
         }

@@ -59,7 +59,7 @@ impl ProgramKind {
     fn start(&mut self, now: Time) -> CliStep {
         match self {
             ProgramKind::RedisCli(process) => process.start(now),
-            ProgramKind::Shell(commands) => commands.start(now),
+            ProgramKind::Shell(script) => script.start(now),
             ProgramKind::Workload(workload) => workload.start(now),
         }
     }
@@ -70,7 +70,7 @@ impl ProgramKind {
         };
         let mut step = match self {
             ProgramKind::RedisCli(process) => process.resume(now, answer),
-            ProgramKind::Shell(commands) => commands.resume(now, answer),
+            ProgramKind::Shell(script) => script.resume(now, answer),
             ProgramKind::Workload(workload) => workload.resume(now, answer),
         };
         Output::mark_first(&mut step.output, error);
@@ -117,7 +117,7 @@ impl World {
     pub(crate) fn is_job_running(&self) -> bool {
         /// A script that sleeps longer than this is only keeping its container alive.
         const MAX_SLEEP: Millis = Millis::from_s(300);
-        let works = |kind: &ClientKind| match kind {
+        let is_job = |kind: &ClientKind| match kind {
             ClientKind::Script(job) => job.prompt().is_none(),
             ClientKind::Program(program) => match &program.run {
                 ProgramKind::RedisCli(process) => matches!(**process, Process::Manager(_)),
@@ -134,12 +134,12 @@ impl World {
                 && self.is_up(ix)
                 && self.job_of(ix).is_none()
         };
-        let is_waiting = |id| {
+        let waits_for_input = |id| {
             let inner = self.clients.all.get(&self.clients.innermost(id)).map(|it| &it.kind);
             matches!(inner, Some(ClientKind::Program(it))
                 if matches!(it.pending_request, Some(Request::ReadLine { .. } | Request::Listen { .. })))
         };
-        self.clients.all.iter().any(|(id, client)| works(&client.kind) && !is_waiting(*id))
+        self.clients.all.iter().any(|(id, client)| is_job(&client.kind) && !waits_for_input(*id))
             || self.container_ixs().any(is_due)
     }
 
@@ -337,8 +337,8 @@ impl World {
             Err(error) => return Some(CliAnswer::NotConnected(error.into())),
         };
         let conn = self.dial_for_client(client, place, to, because, log);
-        let new = Link { conn, node: None, open: false, replies: VecDeque::new() };
-        self.program_mut(client)?.links.insert(link, new);
+        let new_link = Link { conn, node: None, open: false, replies: VecDeque::new() };
+        self.program_mut(client)?.links.insert(link, new_link);
         self.program_mut(client)?.operations.dialed.1 = Some(to);
         None
     }
@@ -385,12 +385,12 @@ impl World {
         self.resume_program(client, answer, trace);
     }
 
-    pub(in crate::sim) fn wake_program(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
-        self.wake_script(client, turn, log);
+    pub(in crate::sim) fn wake_program(&mut self, client: ClientId, wake_seq: u32, log: &mut dyn Log) {
+        self.wake_script(client, wake_seq, log);
         let trace = &mut Trace::of(Some(Cause::Tick), log);
         if self.application_mut(client).is_some() {
-            self.step_application(client, ClientInput::Timer(turn), trace);
-        } else if self.program_mut(client).is_some_and(|program| program.wake_seq == turn) {
+            self.step_application(client, ClientInput::Timer(wake_seq), trace);
+        } else if self.program_mut(client).is_some_and(|program| program.wake_seq == wake_seq) {
             self.resume_program(client, CliAnswer::Done, trace);
         }
     }
@@ -415,6 +415,7 @@ impl World {
         }
     }
 
+    /// Handles Ctrl-C: interrupts a program that listens, and otherwise ends it with exit code 130.
     pub(in crate::sim) fn interrupt(
         &mut self,
         client: ClientId,

@@ -69,8 +69,8 @@ impl World {
         let (mut outages, mut shard_of) = (Vec::new(), BTreeMap::new());
         // For each shard: its last acknowledged write, and the first affected call since.
         let mut shards: BTreeMap<Option<ContainerIx>, (Time, Option<&Operation>)> = BTreeMap::new();
-        let service = LazyCell::new(|| self.availability());
-        let owner = |call: &Operation| service.of(call.slot()?).owner;
+        let availability = LazyCell::new(|| self.availability());
+        let owner = |call: &Operation| availability.of(call.slot()?).owner;
         let mut first_call = None;
         for call in self.calls_of(client) {
             let start = since.max(*first_call.get_or_insert(call.started_at));
@@ -112,6 +112,7 @@ impl World {
         })
     }
 
+    /// Whether a call failed, had a failed attempt other than a redirection, or stalled.
     fn is_affected(&self, call: &Operation) -> bool {
         let latency = self.latency();
         let limit = |trips: u64| STALL.micros() + trips * (latency.base_us + latency.jitter_us);
@@ -130,6 +131,7 @@ fn has_failed(attempt: &Attempt) -> bool {
         || attempt.error_code().is_some_and(|code| !matches!(code, "MOVED" | "ASK"))
 }
 
+/// Sorts the outages and joins those that overlap.
 fn merge(mut outages: Vec<ApplicationOutage>) -> Vec<ApplicationOutage> {
     outages.arrange_by(|outage| outage.from);
     outages.dedup_by(|next, earlier| {

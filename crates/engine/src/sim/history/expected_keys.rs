@@ -223,7 +223,7 @@ impl World {
         let has_foreign_owner = || {
             let claimed = node.cluster().me().slots().ranges();
             self.slot_owners().any(|(first, last, owner)| {
-                claimed.iter().any(|own| own.0 <= last && first <= own.1)
+                claimed.iter().any(|range| range.0 <= last && first <= range.1)
                     && owner.is_some_and(|owner| owner != ix && is_foreign(owner))
             })
         };

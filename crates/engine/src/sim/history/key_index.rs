@@ -65,9 +65,9 @@ impl KeyIndex {
             self.pruned = history.dropped();
             self.retain(&mut |_, write| history.dropped() <= write.attempt.operation.0);
         }
-        let new = self.end.max(history.dropped())..history.operations.end();
-        self.end = new.end;
-        for operation in new.filter_map(|id| history.get(OperationId(id))) {
+        let new_ids = self.end.max(history.dropped())..history.operations.end();
+        self.end = new_ids.end;
+        for operation in new_ids.filter_map(|id| history.get(OperationId(id))) {
             for index in 0..operation.attempts.len() {
                 self.add(history, AttemptId { operation: operation.id, index });
             }

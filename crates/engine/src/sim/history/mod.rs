@@ -140,6 +140,7 @@ impl History {
         self.key_moves.push((at, keys), 0, self.limit_bytes / SMALL_LIST_DIVISOR);
     }
 
+    /// How many keys migrated after `after`, up to `until`. `None` if the list does not reach back that far.
     pub(crate) fn key_moves(&self, after: Time, until: Time) -> Option<usize> {
         let is_complete = self.key_moves.start() == 0 || self.key_moves.iter().next()?.0 <= after;
         let moves = self.key_moves.iter().filter(|(at, _)| after < *at && *at <= until);

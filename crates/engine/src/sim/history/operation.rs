@@ -203,8 +203,8 @@ impl Operation {
     }
     /// The keys that the command names or, if it names none, the keys that it changed.
     pub fn keys(&self) -> Vec<Bytes> {
-        let named = keys_of(&self.command);
-        if named.is_empty() { self.applied().flat_map(Applied::keys).collect() } else { named }
+        let command_keys = keys_of(&self.command);
+        if command_keys.is_empty() { self.applied().flat_map(Applied::keys).collect() } else { command_keys }
     }
     /// The slot of its first key.
     pub fn slot(&self) -> Option<Slot> {
@@ -264,6 +264,7 @@ impl Operation {
         Some(self.loss()?.at.max(acknowledged_at))
     }
 
+    /// How many executions of the command are not lost.
     fn times_kept(&self) -> usize {
         self.applied().filter(|applied| applied.loss.is_none()).count()
     }

@@ -197,8 +197,8 @@ impl World {
         commands: Vec<Argv>,
     ) -> bool {
         // Most commands are propagated as they came, and share their memory with the request.
-        let rewritten = if commands.len() == 1 { 0 } else { commands.iter().map(heap_bytes).sum() };
-        let bytes = commands.capacity() * size_of::<Argv>() + rewritten;
+        let rewritten_bytes = if commands.len() == 1 { 0 } else { commands.iter().map(heap_bytes).sum() };
+        let bytes = commands.capacity() * size_of::<Argv>() + rewritten_bytes;
         let operation = self.history.operations.get_mut(attempt.operation.0, bytes);
         let Some(operation) = operation.filter(|it| it.access != Access::Read) else {
             return false;
@@ -243,8 +243,8 @@ impl World {
                 };
                 entries.push((EntrySource::Client(write.client), EntryKind::Write(report)));
             }
-            let changed = write.applied().flat_map(Applied::keys);
-            for key in changed
+            let changed_keys = write.applied().flat_map(Applied::keys);
+            for key in changed_keys
                 .filter(|key| keys.insert(key.clone()) && self.tracker.index.has_lost_write(key))
             {
                 entries.push((
@@ -253,8 +253,8 @@ impl World {
                 ));
             }
         }
-        for (who, what) in entries {
-            self.log_entry(who, what, &mut Trace::of(None, log));
+        for (source, kind) in entries {
+            self.log_entry(source, kind, &mut Trace::of(None, log));
         }
     }
 }

@@ -171,8 +171,8 @@ impl World {
         let mut index = self.take_index();
         for range in slots.ranges() {
             for key in index.keys_in(range) {
-                let kept = index.writes_mut(&key).into_iter().flatten().filter(|it| !it.is_lost);
-                kept.for_each(|write| write.copy = Some(id));
+                let surviving = index.writes_mut(&key).into_iter().flatten().filter(|it| !it.is_lost);
+                surviving.for_each(|write| write.copy = Some(id));
             }
         }
         self.tracker.index = index;
@@ -233,10 +233,10 @@ impl World {
         if replace(&mut self.tracker.knows_owners, true) {
             return Vec::new();
         }
-        let running = |ix: ContainerIx| self.node(ix).map(|_| self.pid(ix));
+        let running_pid = |ix: ContainerIx| self.node(ix).map(|_| self.pid(ix));
         let owners: Vec<OwnedRange> = self
             .slot_owners()
-            .map(|(first, last, ix)| (first, last, ix.and_then(running)))
+            .map(|(first, last, ix)| (first, last, ix.and_then(running_pid)))
             .collect();
         let is_stale = |(ix, node): &(ContainerIx, &Node)| {
             let ranges = node.cluster().me().slots().ranges();
@@ -247,8 +247,8 @@ impl World {
         self.tracker.undecided = SlotSet::EMPTY;
         let mut changed = take(&mut self.tracker.migrating).ranges();
         for &(first, last, owner) in owners.iter().filter(|(.., owner)| owner.is_some()) {
-            let before = overlaps(&self.tracker.owners, (first, last));
-            changed.extend(before.filter(|it| it.2 != owner).map(|(first, last, _)| (first, last)));
+            let old_owners = overlaps(&self.tracker.owners, (first, last));
+            changed.extend(old_owners.filter(|it| it.2 != owner).map(|(first, last, _)| (first, last)));
         }
         self.tracker.owners = Arc::new(owners);
         changed
@@ -258,7 +258,7 @@ impl World {
     fn is_replaced(&self, ix: ContainerIx) -> bool {
         let has_claim = match self.node(ix) {
             Some(_) => self.tracker.stale_masters.contains(&ix),
-            None => self.stopped_claims.values().any(|(departed, _)| *departed == ix),
+            None => self.stopped_claims.values().any(|(claimant, _)| *claimant == ix),
         };
         has_claim && self.slot_owners().all(|(.., owner)| owner != Some(ix))
     }
@@ -292,19 +292,19 @@ impl World {
         }
     }
 
-    /// Updates the survival of all writes to a key, or only of those from `new` on. A new write counts as lost even if
+    /// Updates the survival of all writes to a key, or only of those from `new_write` on. A new write counts as lost even if
     /// the owner has an equal value, since the owner has never seen it.
-    fn check_key(&mut self, index: &mut KeyIndex, key: &Bytes, new: Option<AttemptId>) {
+    fn check_key(&mut self, index: &mut KeyIndex, key: &Bytes, new_write: Option<AttemptId>) {
         let slot = Slot::of(key);
         let (Some(writes), Some(owner)) = (index.writes_mut(key), self.tracker.owner(slot)) else {
             return;
         };
         let Some(owner_node) = self.node(owner) else { return };
         let dataset = owner_node.keyspace();
-        let first = new.and_then(|new| writes.iter().rposition(|write| write.attempt == new));
-        let (mut equal, mut changed) = (None, Vec::new());
+        let first_ix = new_write.and_then(|new_write| writes.iter().rposition(|write| write.attempt == new_write));
+        let (mut equal_datasets, mut changed) = (None, Vec::new());
         let (mut is_migrating, mut is_undecided) = (false, false);
-        for mut write in writes.split_off(first.unwrap_or(0)) {
+        for mut write in writes.split_off(first_ix.unwrap_or(0)) {
             if write.has_copy_in(dataset) {
                 write.complete_migration();
             }
@@ -315,8 +315,8 @@ impl World {
                 self.find_elsewhere(&write, slot, owner_node)
             };
             let mut has_equal_value = || {
-                let equal = equal.get_or_insert_with(|| self.datasets_with_value(dataset, key));
-                equal.iter().any(|other| write.is_in(other))
+                let equal_datasets = equal_datasets.get_or_insert_with(|| self.datasets_with_value(dataset, key));
+                equal_datasets.iter().any(|other| write.is_in(other))
             };
             match location {
                 Location::At(ix) => {
@@ -325,7 +325,7 @@ impl World {
                 Location::Unknown => is_undecided = true,
                 Location::Nowhere
                     if !was_lost
-                        && new.is_none()
+                        && new_write.is_none()
                         && (has_equal_value() || self.was_deleted_before_move(&write, key)) =>
                 {
                     // From now on the write survives exactly as long as the owner's value, if there is one.

@@ -32,7 +32,7 @@ use std::sync::Arc;
 pub struct Viewpoint {
     /// Where it runs.
     pub place: Place,
-    /// For each slot, the node at which its commands end up, and that node's answer.
+    /// For each slot, the node at which its commands end up, and the slot's status on that node.
     pub service: SlotAvailability,
 }
 

@@ -40,14 +40,14 @@ impl ProjectSource {
 
     /// The files that a restart sees: the current ones, except for the Compose and `.env` files, which stay those that
     /// created the container.
-    pub(super) fn files_at_restart(&self, mut present: Files) -> Files {
+    pub(super) fn files_at_restart(&self, mut current: Files) -> Files {
         let replaced: Vec<String> =
-            present.iter().filter(|it| is_definition(it.0)).map(|it| it.0.to_owned()).collect();
-        replaced.iter().for_each(|path| _ = present.remove(path));
+            current.iter().filter(|it| is_definition(it.0)).map(|it| it.0.to_owned()).collect();
+        replaced.iter().for_each(|path| _ = current.remove(path));
         self.files
             .iter()
             .filter(|it| is_definition(it.0))
-            .fold(present, |all, (path, text)| all.with(path, text))
+            .fold(current, |all, (path, text)| all.with(path, text))
     }
 
     /// Whether both define a service, but differently.
@@ -62,9 +62,9 @@ impl ProjectSource {
     pub(super) fn unmodelled_key(&self, other: &ProjectSource, service: &str) -> Option<String> {
         const KNOWN: &str = "command configs container_name entrypoint env_file environment expose \
             healthcheck hostname image labels logging networks ports restart secrets volumes";
-        let read =
+        let definition_in =
             |it: &ProjectSource| it.definitions.get(service)?.parse::<serde_json::Value>().ok();
-        let (old, new) = (read(self)?, read(other)?);
+        let (old, new) = (definition_in(self)?, definition_in(other)?);
         let mut keys = old.as_object()?.keys().chain(new.as_object()?.keys());
         keys.find(|key| old[*key] != new[*key] && !KNOWN.split(' ').any(|it| it == *key)).cloned()
     }

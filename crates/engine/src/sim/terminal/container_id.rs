@@ -11,7 +11,7 @@ pub(super) fn long_id(project: &str, name: &str) -> String {
 }
 
 pub(super) fn container_id(spec: &Spec, ix: ContainerIx) -> String {
-    long_id(&spec.project, spec.container(ix).map_or("", |own| &own.name))
+    long_id(&spec.project, spec.container(ix).map_or("", |container| &container.name))
 }
 
 /// A container's id, of which Docker shows twelve digits.

@@ -111,7 +111,7 @@ impl World {
                 .filter(|text| !Arc::ptr_eq(text, copied) && *text != copied)?;
             let (name, _) = files
                 .get_key_value(&self.project_path(path))
-                .filter(|(_, own)| *own == &**copied)?;
+                .filter(|(_, current)| *current == &**copied)?;
             Some((name.to_owned(), text.to_string()))
         };
         self.terminal.copied.iter().filter_map(edit).collect()
@@ -311,7 +311,7 @@ impl World {
         let mut shown = Vec::new();
         let shows_all = self.spec.servers().count() <= MAX_DATA_FILES;
         for (ix, server) in self.spec.servers() {
-            let container = self.spec.container(ix).and_then(|own| own.parent).unwrap_or(ix);
+            let container = self.spec.container(ix).and_then(|it| it.parent).unwrap_or(ix);
             let path = match (at, server.disk.strip_prefix("./")) {
                 (Place::Host, _) if !shows_all && self.is_up(ix) => continue,
                 (Place::Host, Some(path)) => match path.strip_prefix(HOST_FOLDER) {
@@ -392,6 +392,7 @@ impl World {
         }
     }
 
+    /// Writes a stopped server's `nodes.conf`. Returns false if the server runs or has no files.
     fn edit_data_file(&mut self, client: ClientId, file: DataFile) -> bool {
         let Some(server) = self.server(file.server).filter(|_| !self.is_up(file.server)) else {
             return false;
@@ -408,7 +409,7 @@ impl World {
 
     /// Saves a finished line's file changes in its session and, if it was typed, also its variables and directory.
     pub(super) fn save_session(&mut self, client: ClientId, status: i32) {
-        let Some(place) = self.clients.all.get(&client).map(|own| own.place) else { return };
+        let Some(place) = self.clients.all.get(&client).map(|it| it.place) else { return };
         let Some(job) = self.job_mut(client) else { return };
         let (before, mut after, is_typed) =
             (job.before.clone(), job.run.session().clone(), job.is_typed);

@@ -1,5 +1,7 @@
 //! Stops a procedure (a whole script run on the host) as not simulated if it restarts or recreates a server whose real
 //! files or release would give a different result.
+//!
+//! A gap is a part of a container's real setup that the simulation does not model, such as a tmpfs or a supervisor.
 
 use crate::sim::World;
 use slotlab_client_tools::compose::LoadedProject;
@@ -41,33 +43,33 @@ impl World {
         let Some(container) = self.spec.container(ix).filter(|_| self.has_stored_files(ix)) else {
             return;
         };
-        if let Some(what) = describe(container, &AT_RESTART) {
-            self.stop_at_gap(&what);
+        if let Some(reason) = describe(container, &AT_RESTART) {
+            self.stop_at_gap(&reason);
         }
     }
 
     /// Stops the procedure if a server that exited by itself runs under a supervisor that is not simulated.
     #[inline(never)]
     pub(in crate::sim) fn check_shutdown(&mut self, ix: ContainerIx) {
-        if let Some(what) =
+        if let Some(reason) =
             self.spec.container(ix).and_then(|it| describe(it, &[GapKind::Supervised]))
         {
-            self.stop_at_gap(&what);
+            self.stop_at_gap(&reason);
         }
     }
 
     /// Stops the procedure if restarting a container with its current mounted files is not simulated.
     #[inline(never)]
-    pub(super) fn check_reload(&mut self, ix: ContainerIx, reading: &LoadedProject) {
-        let what = self.inner_programs(ix).into_iter().chain([ix]).find_map(|ix| {
+    pub(super) fn check_reload(&mut self, ix: ContainerIx, project: &LoadedProject) {
+        let reason = self.inner_programs(ix).into_iter().chain([ix]).find_map(|ix| {
             let old = self.server(ix).filter(|_| self.is_up(ix) || self.has_stored_files(ix))?;
             let name = &self.spec.container(ix)?.name;
-            let new = reading.spec.as_ref()?.containers.iter().find(|it| it.name == *name)?;
+            let new = project.spec.as_ref()?.containers.iter().find(|it| it.name == *name)?;
             describe(new, &AT_RESTART)
-                .or_else(|| unsimulated_change(old, &self.reloaded_server(ix, reading)?))
+                .or_else(|| unsimulated_change(old, &self.reloaded_server(ix, project)?))
         });
-        if let Some(what) = what {
-            self.stop_at_gap(&what);
+        if let Some(reason) = reason {
+            self.stop_at_gap(&reason);
         }
     }
 
@@ -103,8 +105,8 @@ impl World {
             let new = self.spec.container(*ix)?;
             before.removed.iter().find_map(|old| lost_files(old, new))
         });
-        if let Some(what) = mixed.or(lost) {
-            self.stop_at_gap(&what);
+        if let Some(reason) = mixed.or(lost) {
+            self.stop_at_gap(&reason);
         }
     }
 
@@ -119,12 +121,13 @@ impl World {
         Some((self.image_tag(outer)?.clone(), server.config.profile()))
     }
 
-    fn stop_at_gap(&mut self, what: &str) {
+    fn stop_at_gap(&mut self, reason: &str) {
         let Some(procedure) = self.procedure() else { return };
-        self.note_unsupported(procedure.client, what);
+        self.note_unsupported(procedure.client, reason);
     }
 }
 
+/// A container's gap of one of these `kinds`, as `detail (location)`.
 pub(super) fn describe(container: &Container, kinds: &[GapKind]) -> Option<String> {
     ServerGap::find(container, kinds).map(|gap| format!("{} ({})", gap.detail, gap.location))
 }

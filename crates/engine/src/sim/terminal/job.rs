@@ -81,7 +81,7 @@ impl ScriptJob {
 impl World {
     /// Whether a client is a line of the terminal's shell that still runs.
     pub fn is_script(&self, client: ClientId) -> bool {
-        self.clients.all.get(&client).is_some_and(|own| matches!(own.kind, ClientKind::Script(_)))
+        self.clients.all.get(&client).is_some_and(|it| matches!(it.kind, ClientKind::Script(_)))
     }
 
     pub(super) fn job(&self, client: ClientId) -> Option<&ScriptJob> {
@@ -283,6 +283,7 @@ impl World {
         None
     }
 
+    /// Returns a program's result if the script can continue at once. Otherwise suspends the script.
     fn take_outcome(
         &mut self,
         client: ClientId,
@@ -305,9 +306,9 @@ impl World {
             Outcome::Task(task) => self.wait(client, Waiting::Task(Box::new(task)), POLL_INTERVAL),
             Outcome::Spawn(spawn) => {
                 // Docker reads all of its input, whether or not the program in the container does.
-                let drains = spawn.at != self.clients.all.get(&client)?.place
+                let consumes_input = spawn.at != self.clients.all.get(&client)?.place
                     && spawn.input.as_ref().is_some_and(|it| !it.is_empty());
-                self.job_mut(client)?.run.side_effects().consumed_input = drains;
+                self.job_mut(client)?.run.side_effects().consumed_input = consumes_input;
                 let shown = self.job_mut(client)?.run.call().to_terminal;
                 let ends_container = spawn.ends_container.map(|removes| (spawn.at, removes));
                 if let Some((Place::Container(ix), _)) = ends_container {
@@ -346,9 +347,9 @@ impl World {
         self.event_queue.add(at, Event::WakeProgram { client, wake_seq });
     }
 
-    pub(in crate::sim) fn wake_script(&mut self, client: ClientId, turn: u32, log: &mut dyn Log) {
+    pub(in crate::sim) fn wake_script(&mut self, client: ClientId, wake_seq: u32, log: &mut dyn Log) {
         let now = self.now;
-        let Some(job) = self.job_mut(client).filter(|job| job.wake_seq == turn) else { return };
+        let Some(job) = self.job_mut(client).filter(|job| job.wake_seq == wake_seq) else { return };
         if job.deadline().is_some_and(|at| at <= now) {
             if matches!(job.waiting, Waiting::Child(_)) {
                 return self.end_script(client, log);
@@ -432,9 +433,9 @@ impl World {
             None if child.since == self.now => MIN_RUN_TIME,
             None => Millis(0),
         };
-        let ends = child.ends_container;
+        let ends_container = child.ends_container;
         self.wait(parent, Waiting::Timer(child.into_result(code)), span);
-        if let Some((Place::Container(ix), removes)) = ends {
+        if let Some((Place::Container(ix), removes)) = ends_container {
             self.end_client(client, trace.log);
             self.end_one_off(ix, code, removes, trace.log);
         }

@@ -81,14 +81,14 @@ impl<'a> ScriptView<'a> {
     ) -> Vec<(ContainerIx, Result<Server, String>)> {
         let (world, client) = (self.world, self.procedure.client);
         let Some(files) = world.host_files() else { return Vec::new() };
-        let readings = world.read_projects(servers, Some(client), files).into_iter();
-        let starts = readings.filter_map(|(ix, reading)| {
-            if let Some(what) = world.new_limit(client, &reading) {
+        let projects = world.read_projects(servers, Some(client), files).into_iter();
+        let starts = projects.filter_map(|(ix, project)| {
+            if let Some(what) = world.new_limit(client, &project) {
                 return Some((ix, Err(what)));
             }
-            let (found, server) = world.server_in(ix, &reading)?;
+            let (new_ix, server) = world.server_in(ix, &project)?;
             let had_gap = describe(world.spec.container(ix)?, &AT_RESTART).is_some();
-            let gap = describe(reading.spec.as_ref()?.container(found)?, &AT_RESTART);
+            let gap = describe(project.spec.as_ref()?.container(new_ix)?, &AT_RESTART);
             Some((ix, gap.filter(|_| !had_gap).map_or(Ok(server), Err)))
         });
         starts.collect()

@@ -23,7 +23,7 @@ struct ServerProcess {
 
 impl ServerProcess {
     fn has_pid(&self, pid: &str) -> bool {
-        self.article_pids.iter().chain([&self.pid]).any(|own| own.to_string() == pid)
+        self.article_pids.iter().chain([&self.pid]).any(|it| it.to_string() == pid)
     }
 }
 
@@ -55,6 +55,7 @@ impl World {
         self.nodes().filter_map(process).collect()
     }
 
+    /// Runs `ps`, `pgrep`, `kill` or a similar tool, as given by `name`.
     pub(super) fn process_tool(
         &mut self,
         client: ClientId,
@@ -74,17 +75,17 @@ impl World {
             match word.strip_prefix('-') {
                 Some("f") => whole_title = true,
                 Some("s" | "-signal") => signal = words.next().ok_or_else(unsupported)?,
-                Some(own) if name.contains("kill") => signal = own,
+                Some(candidate) if name.contains("kill") => signal = candidate,
                 Some(_) => return Err(unsupported()),
                 None => targets.push(word.as_str()),
             }
         }
-        let matches = |own: &ServerProcess, target: &str| match name {
-            "kill" => own.has_pid(target),
-            _ => has_in_order(if whole_title { &own.title } else { "redis-server" }, target),
+        let matches = |candidate: &ServerProcess, target: &str| match name {
+            "kill" => candidate.has_pid(target),
+            _ => has_in_order(if whole_title { &candidate.title } else { "redis-server" }, target),
         };
         let found: Vec<&ServerProcess> =
-            all.iter().filter(|own| targets.iter().any(|target| matches(own, target))).collect();
+            all.iter().filter(|candidate| targets.iter().any(|target| matches(candidate, target))).collect();
         // Not simulated: a real machine has other processes that could match, and a container's PID 1 ignores most
         // signals.
         let is_ignored = |it: &&ServerProcess| {
@@ -112,7 +113,7 @@ impl World {
         }
         let missing = targets
             .iter()
-            .filter(|target| name == "kill" && !found.iter().any(|own| matches(own, target)));
+            .filter(|target| name == "kill" && !found.iter().any(|candidate| matches(candidate, target)));
         let err: String =
             missing.map(|pid| format!("bash: kill: ({pid}) - No such process\n")).collect();
         Ok(Outcome::Ended(SyscallResult::Ended {
@@ -125,7 +126,7 @@ impl World {
 
 /// What `pgrep` or `pidof` prints.
 fn list_pids(name: &str, found: &[&ServerProcess]) -> Outcome {
-    let pids: Vec<String> = found.iter().map(|own| own.pid.to_string()).collect();
+    let pids: Vec<String> = found.iter().map(|process| process.pid.to_string()).collect();
     let stdout = pids.join(if name == "pidof" { " " } else { "\n" })
         + if pids.is_empty() { "" } else { "\n" };
     Outcome::Ended(SyscallResult::Ended {
@@ -141,24 +142,25 @@ fn has_in_order(title: &str, pattern: &str) -> bool {
     pattern.split('*').try_fold(title, |rest, part| Some(rest.split_once(part)?.1)).is_some()
 }
 
-fn table(all: &[ServerProcess], options: &str) -> Result<Outcome, Failure> {
-    let (head, row): (&str, fn(&ServerProcess) -> String) = match options.trim_start_matches('-') {
+/// The output of `ps` with these options.
+fn table(processes: &[ServerProcess], options: &str) -> Result<Outcome, Failure> {
+    let (heading, row): (&str, fn(&ServerProcess) -> String) = match options.trim_start_matches('-') {
         "aux" | "auxww" => {
-            ("USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND", |own| {
+            ("USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND", |process| {
                 format!(
                     "redis    {:7}  0.0  0.0      0     0 ?        Ssl  00:00   0:00 {}",
-                    own.pid, own.title
+                    process.pid, process.title
                 )
             })
         }
-        "ef" | "eaf" => ("UID          PID    PPID  C STIME TTY          TIME CMD", |own| {
-            format!("redis    {:7}       0  0 00:00 ?        00:00:00 {}", own.pid, own.title)
+        "ef" | "eaf" => ("UID          PID    PPID  C STIME TTY          TIME CMD", |process| {
+            format!("redis    {:7}       0  0 00:00 ?        00:00:00 {}", process.pid, process.title)
         }),
-        "" | "e" | "A" | "ax" => ("    PID TTY          TIME CMD", |own| {
-            format!("{:7} ?        00:00:00 {}", own.pid, own.title)
+        "" | "e" | "A" | "ax" => ("    PID TTY          TIME CMD", |process| {
+            format!("{:7} ?        00:00:00 {}", process.pid, process.title)
         }),
         _ => return Err(Failure::NotSimulated(format!("ps {options}"))),
     };
-    let rows: String = all.iter().map(|own| row(own) + "\n").collect();
-    Ok(Outcome::with_output(&format!("{head}\n{rows}")))
+    let rows: String = processes.iter().map(|process| row(process) + "\n").collect();
+    Ok(Outcome::with_output(&format!("{heading}\n{rows}")))
 }

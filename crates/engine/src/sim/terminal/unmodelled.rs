@@ -22,7 +22,7 @@ impl World {
     #[inline(never)]
     pub(in crate::sim) fn check_address_order(&mut self, ix: ContainerIx) {
         let nodes = || self.spec.servers().filter_map(|(node, _)| self.dynamic_address(node));
-        let Some((node, own)) = nodes().find(|it| it.1.owner == Some(ix)) else { return };
+        let Some((node, own_space)) = nodes().find(|it| it.1.owner == Some(ix)) else { return };
         let is_new = |ix| !self.runtime(ix).has_run();
         let competes = |other: ContainerIx| {
             other != ix
@@ -32,7 +32,7 @@ impl World {
         let Some((other, _)) = nodes().find(|(other, space)| {
             self.runtime(*other).node_id.is_some()
                 && space.owner.is_some_and(competes)
-                && space.dynamic_networks.iter().any(|it| own.dynamic_networks.contains(it))
+                && space.dynamic_networks.iter().any(|it| own_space.dynamic_networks.contains(it))
         }) else {
             return;
         };

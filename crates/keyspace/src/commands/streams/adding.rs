@@ -29,32 +29,32 @@ pub(super) fn xadd(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     db.get_or_create::<Stream>(key)?.add(id, words.to_vec());
     db.changed(key);
     db.notify("xadd", key);
-    let mut effective = argv.to_vec();
+    let mut propagated_argv = argv.to_vec();
     if let Some(trim) = &options.trim {
         let stream = db.get_or_create::<Stream>(key)?;
-        let gone = stream.trim(trim);
+        let trimmed = stream.trim(trim);
         if trim.is_approximate {
-            trimming::make_exact(&mut effective, options.trim_at, trim, stream);
+            trimming::make_exact(&mut propagated_argv, options.trim_at, trim, stream);
         }
-        if gone != 0 {
+        if trimmed != 0 {
             db.notify("xtrim", key);
         }
     }
-    let shown = Bytes::from(id.to_string());
+    let id_text = Bytes::from(id.to_string());
     if !matches!(options.id, NewId::Exactly(_)) {
-        effective[options.id_at] = shown.clone();
+        propagated_argv[options.id_at] = id_text.clone();
     }
-    db.rewrite(Argv::new(effective));
-    Ok(Reply::Bulk(shown))
+    db.rewrite(Argv::new(propagated_argv));
+    Ok(Reply::Bulk(id_text))
 }
 
-fn new_id(asked: NewId, last: StreamId, now_ms: u64) -> Result<StreamId, CommandError> {
+fn new_id(requested: NewId, last: StreamId, now_ms: u64) -> Result<StreamId, CommandError> {
     let Some(next) = last.next() else {
         return Err(CommandError::text(
             "ERR The stream has exhausted the last possible ID, unable to add more items",
         ));
     };
-    let id = match asked {
+    let id = match requested {
         NewId::Time if last.ms < now_ms => StreamId { ms: now_ms, seq: 0 },
         NewId::Time => next,
         // Redis has no separate error for an overflowing sequence number, and falls back on this one.
@@ -138,7 +138,7 @@ pub(super) fn xsetid(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 /// Checks the arguments of `XSETID` against a stream whose last entry is `top`.
 fn check_setid(
-    marks: &StreamMetadata,
+    metadata: &StreamMetadata,
     top: StreamId,
     last: StreamId,
     added: Option<i64>,
@@ -148,7 +148,7 @@ fn check_setid(
             "ERR The ID specified in XSETID is smaller than the target stream top item",
         ));
     }
-    if added.is_some_and(|added| (added as u64) < marks.len) {
+    if added.is_some_and(|added| (added as u64) < metadata.len) {
         return Err(CommandError::text(
             "ERR The entries_added specified in XSETID is smaller than the target stream length",
         ));

@@ -56,21 +56,21 @@ pub(super) fn xclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let now_ms = db.now_ms() as i64;
     let min_idle_ms = min_idle(&argv[4], "XCLAIM")?;
     let ids: Vec<StreamId> = argv[5..].iter().map_while(|word| id(word).ok()).collect();
-    let (ids_at, options) = argv[5..].split_at(ids.len());
+    let (id_words, options) = argv[5..].split_at(ids.len());
     let claim = ClaimOptions::parse(options, min_idle_ms, now_ms)?;
     let Some(stream) = db.get_mut::<Stream>(key)? else { return Err(no_group(key, name)) };
     let mut claiming = Claiming::new(argv, now_ms, claim);
-    let mut moved = claiming.advance_last_id(stream);
+    let mut must_send_last_id = claiming.advance_last_id(stream);
     let mut replies = Vec::new();
-    for (&id, word) in ids.iter().zip(ids_at) {
+    for (&id, word) in ids.iter().zip(id_words) {
         match claiming.claim_entry(stream, id, word.clone()) {
             Claimed::Yes(reply) => replies.push(reply),
             Claimed::Deleted => {}
             Claimed::No => continue,
         }
-        moved = false; // The propagated XCLAIM already carries LASTID.
+        must_send_last_id = false; // The propagated XCLAIM already carries LASTID.
     }
-    if let Some(group) = stream.group(name).filter(|_| moved) {
+    if let Some(group) = stream.group(name).filter(|_| must_send_last_id) {
         claiming.effects.push(propagated::set_id(key, name, group));
         claiming.changes += 1;
     }
@@ -95,26 +95,26 @@ pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
             "ERR Insufficient memory, failed allocating transient memory, COUNT too high.",
         ));
     }
-    let looked_at = usize::try_from(count.saturating_mul(ATTEMPTS)).unwrap_or(usize::MAX);
+    let max_scanned = usize::try_from(count.saturating_mul(ATTEMPTS)).unwrap_or(usize::MAX);
     let pending = group.pending().range(from..).map(|(&id, _)| id);
-    let mut left = pending.take(looked_at.saturating_add(1)).collect::<Vec<_>>().into_iter();
+    let mut candidates = pending.take(max_scanned.saturating_add(1)).collect::<Vec<_>>().into_iter();
     let mut claiming = Claiming::new(argv, now_ms, claim);
-    let (mut replies, mut gone) = (Vec::new(), Vec::new());
-    for _ in 0..looked_at {
+    let (mut replies, mut deleted) = (Vec::new(), Vec::new());
+    for _ in 0..max_scanned {
         if count == 0 {
             break;
         }
-        let Some(id) = left.next() else { break };
+        let Some(id) = candidates.next() else { break };
         match claiming.claim_entry(stream, id, Bytes::from(id.to_string())) {
             Claimed::Yes(reply) => replies.push(reply),
-            Claimed::Deleted => gone.push(id_reply(id)),
+            Claimed::Deleted => deleted.push(id_reply(id)),
             Claimed::No => continue,
         }
         count -= 1;
     }
     claiming.finish(db);
-    let next = id_reply(left.next().unwrap_or(StreamId::MIN));
-    Ok(Reply::Array(vec![next, Reply::Array(replies), Reply::Array(gone)]))
+    let next = id_reply(candidates.next().unwrap_or(StreamId::MIN));
+    Ok(Reply::Array(vec![next, Reply::Array(replies), Reply::Array(deleted)]))
 }
 
 /// How many pending entries `XAUTOCLAIM` scans per unit of `COUNT`.
@@ -122,8 +122,8 @@ const ATTEMPTS: i64 = 10;
 /// The `COUNT` from which Redis cannot allocate its list of IDs.
 const COUNT_LIMIT: i64 = 1 << 43;
 
-fn min_idle(word: &[u8], of: &str) -> Result<i64, CommandError> {
-    let invalid = |_| CommandError::text(format!("ERR Invalid min-idle-time argument for {of}"));
+fn min_idle(word: &[u8], command_name: &str) -> Result<i64, CommandError> {
+    let invalid = |_| CommandError::text(format!("ERR Invalid min-idle-time argument for {command_name}"));
     Ok(int(word).map_err(invalid)?.max(0))
 }
 
@@ -137,8 +137,8 @@ fn count(claim: &mut ClaimOptions, options: &[Bytes]) -> Result<i64, CommandErro
         rest = match rest {
             [] => return Ok(count),
             [word, value, others @ ..] if is_keyword(word, "count") => {
-                let several = int(value).ok().filter(|n| (1..=MAX).contains(n));
-                count = several.ok_or_else(|| CommandError::text("ERR COUNT must be > 0"))?;
+                let parsed = int(value).ok().filter(|n| (1..=MAX).contains(n));
+                count = parsed.ok_or_else(|| CommandError::text("ERR COUNT must be > 0"))?;
                 others
             }
             [word, others @ ..] if is_keyword(word, "justid") => {
@@ -269,17 +269,18 @@ impl<'a> Claiming<'a> {
             self.changes += 1;
             self.created_consumer = true;
         }
-        let once_more = i64::from(!self.claim.just_id);
+        let increment = i64::from(!self.claim.just_id);
         let pending = PendingEntry {
             consumer: self.consumer.clone(),
             delivered_ms: self.claim.delivered_ms,
-            deliveries: self.claim.deliveries.unwrap_or(deliveries.wrapping_add(once_more)),
+            deliveries: self.claim.deliveries.unwrap_or(deliveries.wrapping_add(increment)),
         };
         self.note(group, word, &pending);
         group.add_pending(id, pending);
         Claimed::Yes(reply)
     }
 
+    /// Records the `XCLAIM` to propagate for one entry, and counts the change.
     fn note(&mut self, group: &ConsumerGroup, word: Bytes, pending: &PendingEntry) {
         self.effects.push(propagated::claim(self.key, self.group, group, word, pending));
         self.changes += 1;

@@ -31,13 +31,13 @@ struct Options {
 }
 
 impl Options {
-    fn parse(argv: &Argv, may_make: bool) -> Result<Options, CommandError> {
+    fn parse(argv: &Argv, allows_mkstream: bool) -> Result<Options, CommandError> {
         let mut options = Options::default();
         let mut rest = &argv[5..];
         loop {
             rest = match rest {
                 [] => return Ok(options),
-                [word, others @ ..] if may_make && is_keyword(word, "mkstream") => {
+                [word, others @ ..] if allows_mkstream && is_keyword(word, "mkstream") => {
                     options.make_stream = true;
                     others
                 }
@@ -85,22 +85,22 @@ fn group<'a>(db: &'a mut Db<'_>, argv: &Argv) -> Result<&'a mut ConsumerGroup, C
 fn create(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let options = Options::parse(argv, true)?;
     let (key, name) = (&argv[2], &argv[3]);
-    let there = db.get::<Stream>(key)?.map(|stream| stream.metadata.last);
-    if there.is_none() && !options.make_stream {
+    let stream_last_id = db.get::<Stream>(key)?.map(|stream| stream.metadata.last);
+    if stream_last_id.is_none() && !options.make_stream {
         return Err(stream_must_exist());
     }
     if 8 < argv.len() {
         return Err(subcommand_syntax_error(argv));
     }
     let last = match &argv[4][..] {
-        b"$" => there.unwrap_or(StreamId::MIN),
+        b"$" => stream_last_id.unwrap_or(StreamId::MIN),
         word => id(word)?,
     };
     let stream = db.get_or_create::<Stream>(key)?;
-    let fresh = stream.add_group(name, ConsumerGroup::new(last, options.entries_read));
-    match there {
+    let is_new = stream.add_group(name, ConsumerGroup::new(last, options.entries_read));
+    match stream_last_id {
         None => db.changed(key),
-        Some(_) if fresh => db.count_change(),
+        Some(_) if is_new => db.count_change(),
         Some(_) => {
             return Err(CommandError::text("BUSYGROUP Consumer Group name already exists"));
         }
@@ -139,12 +139,12 @@ fn destroy(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 fn create_consumer(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let now_ms = db.now_ms() as i64;
-    let fresh = group(db, argv)?.add_consumer(&argv[4], now_ms);
-    if fresh {
+    let is_new = group(db, argv)?.add_consumer(&argv[4], now_ms);
+    if is_new {
         db.count_change();
         db.notify("xgroup-createconsumer", &argv[2]);
     }
-    Ok(Reply::Int(i64::from(fresh)))
+    Ok(Reply::Int(i64::from(is_new)))
 }
 
 fn delete_consumer(db: &mut Db<'_>, argv: &Argv) -> CommandResult {

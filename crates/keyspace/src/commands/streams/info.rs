@@ -65,7 +65,7 @@ fn groups(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 /// `XINFO STREAM key [FULL [COUNT n]]`.
 fn stream(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let stream = db.get::<Stream>(&argv[2])?.ok_or(CommandError::NoSuchKey)?;
-    let most = match &argv[3..] {
+    let max_count = match &argv[3..] {
         [] => return Ok(brief(stream)),
         [full] if is_keyword(full, "full") => DEFAULT_COUNT,
         [full, word, value] if is_keyword(full, "full") && is_keyword(word, "count") => {
@@ -76,25 +76,27 @@ fn stream(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         }
         _ => return Err(CommandError::UnknownOrArity { sub: text(&argv[1]), container: "XINFO" }),
     };
-    Ok(full(stream, most))
+    Ok(full(stream, max_count))
 }
 
 /// The default `COUNT` of `XINFO STREAM ... FULL`.
 const DEFAULT_COUNT: usize = 10;
 
+/// The counters and IDs that begin both forms of the `XINFO STREAM` reply.
 fn numbers(stream: &Stream) -> Vec<(Reply, Reply)> {
-    let marks = &stream.metadata;
+    let metadata = &stream.metadata;
     vec![
-        field("length", Reply::Int(marks.len as i64)),
+        field("length", Reply::Int(metadata.len as i64)),
         field("radix-tree-keys", count(stream.nodes().len())),
         field("radix-tree-nodes", count(stream.tree_nodes())),
-        field("last-generated-id", id_reply(marks.last)),
-        field("max-deleted-entry-id", id_reply(marks.max_deleted)),
-        field("entries-added", Reply::Int(marks.added)),
-        field("recorded-first-entry-id", id_reply(marks.first)),
+        field("last-generated-id", id_reply(metadata.last)),
+        field("max-deleted-entry-id", id_reply(metadata.max_deleted)),
+        field("entries-added", Reply::Int(metadata.added)),
+        field("recorded-first-entry-id", id_reply(metadata.first)),
     ]
 }
 
+/// The reply to `XINFO STREAM` without `FULL`.
 fn brief(stream: &Stream) -> Reply {
     let first = stream.range(StreamId::MIN, StreamId::MAX).next();
     let mut fields = numbers(stream);
@@ -106,9 +108,9 @@ fn brief(stream: &Stream) -> Reply {
     Reply::Map(fields)
 }
 
-fn full(stream: &Stream, most: usize) -> Reply {
-    let entries = stream.range(StreamId::MIN, StreamId::MAX).take(most).map(entry_reply);
-    let groups = stream.groups().iter().map(|(name, group)| full_group(stream, name, group, most));
+fn full(stream: &Stream, max_count: usize) -> Reply {
+    let entries = stream.range(StreamId::MIN, StreamId::MAX).take(max_count).map(entry_reply);
+    let groups = stream.groups().iter().map(|(name, group)| full_group(stream, name, group, max_count));
     let mut fields = numbers(stream);
     fields.extend([
         field("entries", Reply::Array(entries.collect())),
@@ -117,7 +119,7 @@ fn full(stream: &Stream, most: usize) -> Reply {
     Reply::Map(fields)
 }
 
-fn full_group(stream: &Stream, name: &Bytes, group: &ConsumerGroup, most: usize) -> Reply {
+fn full_group(stream: &Stream, name: &Bytes, group: &ConsumerGroup, max_count: usize) -> Reply {
     let pending = |(&id, pending): (&StreamId, &PendingEntry)| {
         Reply::Array(vec![
             id_reply(id),
@@ -126,14 +128,14 @@ fn full_group(stream: &Stream, name: &Bytes, group: &ConsumerGroup, most: usize)
             Reply::Int(pending.deliveries),
         ])
     };
-    let consumers = group.consumers().iter().map(|row| full_consumer(group, row, most));
+    let consumers = group.consumers().iter().map(|row| full_consumer(group, row, max_count));
     Reply::Map(vec![
         field("name", Reply::Bulk(name.clone())),
         field("last-delivered-id", id_reply(group.last)),
         field("entries-read", number_or_nil(group.entries_read)),
         field("lag", number_or_nil(stream.metadata.lag(group))),
         field("pel-count", count(group.pending().len())),
-        field("pending", Reply::Array(group.pending().iter().take(most).map(pending).collect())),
+        field("pending", Reply::Array(group.pending().iter().take(max_count).map(pending).collect())),
         field("consumers", Reply::Array(consumers.collect())),
     ])
 }
@@ -141,18 +143,18 @@ fn full_group(stream: &Stream, name: &Bytes, group: &ConsumerGroup, most: usize)
 fn full_consumer(
     group: &ConsumerGroup,
     (name, consumer): (&Bytes, &Consumer),
-    most: usize,
+    max_count: usize,
 ) -> Reply {
     let pending = |id: &StreamId| {
         let pending = group.pending().get(id)?;
-        let (at, times) = (pending.delivered_ms, pending.deliveries);
-        Some(Reply::Array(vec![id_reply(*id), Reply::Int(at), Reply::Int(times)]))
+        let (at, deliveries) = (pending.delivered_ms, pending.deliveries);
+        Some(Reply::Array(vec![id_reply(*id), Reply::Int(at), Reply::Int(deliveries)]))
     };
-    let shown = consumer.pending.iter().take(most).filter_map(pending);
+    let pending_rows = consumer.pending.iter().take(max_count).filter_map(pending);
     Reply::Map(vec![
         field("name", Reply::Bulk(name.clone())),
         field("seen-time", Reply::Int(consumer.seen_ms)),
         field("pel-count", count(consumer.pending.len())),
-        field("pending", Reply::Array(shown.collect())),
+        field("pending", Reply::Array(pending_rows.collect())),
     ])
 }

@@ -96,19 +96,19 @@ fn bound(word: &[u8], missing_seq: u64) -> Result<StreamId, CommandError> {
 
 /// Parses the start of a range as an inclusive ID. A leading `(` excludes the given ID.
 fn start(word: &[u8]) -> Result<StreamId, CommandError> {
-    let outside = || CommandError::text("ERR invalid start ID for the interval");
+    let out_of_range = || CommandError::text("ERR invalid start ID for the interval");
     match word {
-        [b'(', open @ ..] if !open.is_empty() => id(open)?.next().ok_or_else(outside),
+        [b'(', exclusive @ ..] if !exclusive.is_empty() => id(exclusive)?.next().ok_or_else(out_of_range),
         _ => bound(word, 0),
     }
 }
 
 /// Parses the end of a range as an inclusive ID. A leading `(` excludes the given ID.
 fn end(word: &[u8]) -> Result<StreamId, CommandError> {
-    let outside = || CommandError::text("ERR invalid end ID for the interval");
+    let out_of_range = || CommandError::text("ERR invalid end ID for the interval");
     match word {
-        [b'(', open @ ..] if !open.is_empty() => {
-            StreamId::parse(open, u64::MAX).ok_or_else(invalid_id)?.previous().ok_or_else(outside)
+        [b'(', exclusive @ ..] if !exclusive.is_empty() => {
+            StreamId::parse(exclusive, u64::MAX).ok_or_else(invalid_id)?.previous().ok_or_else(out_of_range)
         }
         _ => bound(word, u64::MAX),
     }

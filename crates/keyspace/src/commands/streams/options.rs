@@ -46,12 +46,12 @@ pub(super) struct StreamOptions {
 }
 
 impl StreamOptions {
-    /// Parses the options. `obeys` is true for a command from the master or the append-only file, to which no `LIMIT`
+    /// Parses the options. `is_replayed` means from the master or the append-only file, to which no `LIMIT`
     /// applies.
     pub(super) fn parse(
         words: &[Bytes],
-        of: StreamCommand,
-        obeys: bool,
+        command: StreamCommand,
+        is_replayed: bool,
     ) -> Result<StreamOptions, CommandError> {
         let mut options = StreamOptions {
             trim: None,
@@ -63,7 +63,7 @@ impl StreamOptions {
         };
         let mut at = 2;
         while at < words.len() {
-            match options.parse_option(words, at, of)? {
+            match options.parse_option(words, at, command)? {
                 Some(next) => at = next,
                 None => {
                     options.id_at = at;
@@ -71,7 +71,7 @@ impl StreamOptions {
                 }
             }
         }
-        options.limit(of, obeys)?;
+        options.limit(command, is_replayed)?;
         Ok(options)
     }
 
@@ -80,27 +80,27 @@ impl StreamOptions {
         &mut self,
         words: &[Bytes],
         at: usize,
-        of: StreamCommand,
+        command: StreamCommand,
     ) -> Result<Option<usize>, CommandError> {
-        let (word, more) = (&words[at], words.len() - 1 - at);
-        if of == StreamCommand::Add && word == "*" {
+        let (word, remaining) = (&words[at], words.len() - 1 - at);
+        if command == StreamCommand::Add && word == "*" {
             Ok(None)
-        } else if is_keyword(word, "maxlen") && 0 < more {
+        } else if is_keyword(word, "maxlen") && 0 < remaining {
             self.parse_threshold(words, at, |word| {
                 u64::try_from(int(word)?)
                     .map(TrimStrategy::MaxLen)
                     .map_err(|_| CommandError::text("ERR The MAXLEN argument must be >= 0."))
             })
-        } else if is_keyword(word, "minid") && 0 < more {
+        } else if is_keyword(word, "minid") && 0 < remaining {
             self.parse_threshold(words, at, |word| id(word).map(TrimStrategy::MinId))
-        } else if is_keyword(word, "limit") && 0 < more {
+        } else if is_keyword(word, "limit") && 0 < remaining {
             let negative = |_| CommandError::text("ERR The LIMIT argument must be >= 0.");
             self.limit = Some(u64::try_from(int(&words[at + 1])?).map_err(negative)?);
             Ok(Some(at + 2))
-        } else if of == StreamCommand::Add && is_keyword(word, "nomkstream") {
+        } else if command == StreamCommand::Add && is_keyword(word, "nomkstream") {
             self.only_if_exists = true;
             Ok(Some(at + 1))
-        } else if of == StreamCommand::Add {
+        } else if command == StreamCommand::Add {
             self.id = match StreamId::parse_open(word) {
                 Some(ms) => NewId::NextIn(ms),
                 None => StreamId::parse(word, 0).map(NewId::Exactly).ok_or_else(invalid_id)?,
@@ -116,39 +116,40 @@ impl StreamOptions {
         &mut self,
         words: &[Bytes],
         at: usize,
-        read: fn(&[u8]) -> Result<TrimStrategy, CommandError>,
+        parse_strategy: fn(&[u8]) -> Result<TrimStrategy, CommandError>,
     ) -> Result<Option<usize>, CommandError> {
         if self.trim.is_some() {
             return Err(CommandError::text(
                 "ERR syntax error, MAXLEN and MINID options at the same time are not compatible",
             ));
         }
-        let how =
-            words.get(at + 1).filter(|how| at + 2 < words.len() && (*how == "~" || *how == "="));
-        let value = if how.is_some() { at + 2 } else { at + 1 };
-        let is_approximate = how.is_some_and(|how| how == "~");
-        self.trim = Some(Trim { strategy: read(&words[value])?, is_approximate, limit: 0 });
-        self.trim_at = value;
-        Ok(Some(value + 1))
+        let operator =
+            words.get(at + 1).filter(|operator| at + 2 < words.len() && (*operator == "~" || *operator == "="));
+        let threshold_at = if operator.is_some() { at + 2 } else { at + 1 };
+        let is_approximate = operator.is_some_and(|operator| operator == "~");
+        self.trim = Some(Trim { strategy: parse_strategy(&words[threshold_at])?, is_approximate, limit: 0 });
+        self.trim_at = threshold_at;
+        Ok(Some(threshold_at + 1))
     }
 
-    fn limit(&mut self, of: StreamCommand, obeys: bool) -> Result<(), CommandError> {
+    /// Checks `LIMIT` against the other options, and stores it, or its default, in `self.trim`.
+    fn limit(&mut self, command: StreamCommand, is_replayed: bool) -> Result<(), CommandError> {
         let Some(trim) = &mut self.trim else {
-            return match of {
+            return match command {
                 _ if self.limit.is_some_and(|limit| limit != 0) => Err(CommandError::text(
                     "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy",
                 )),
                 StreamCommand::Trim => Err(CommandError::text(
                     "ERR syntax error, XTRIM must be called with a trimming strategy",
                 )),
-                StreamCommand::Add if self.limit.is_some() && !obeys => {
+                StreamCommand::Add if self.limit.is_some() && !is_replayed => {
                     Err(limit_needs_approximate())
                 }
                 StreamCommand::Add => Ok(()),
             };
         };
         match self.limit {
-            _ if obeys => {}
+            _ if is_replayed => {}
             Some(_) if !trim.is_approximate => return Err(limit_needs_approximate()),
             Some(limit) => trim.limit = limit,
             None if trim.is_approximate => trim.limit = DEFAULT_LIMIT_NODES * NODE_ENTRIES as u64,

@@ -26,7 +26,7 @@ pub(super) fn xack(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
 
 /// `XPENDING key group [[IDLE ms] start end count [consumer]]`.
 pub(super) fn xpending(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let query = match argv.len() {
+    let pending_filter = match argv.len() {
         3 => None,
         6..=9 => Some(PendingFilter::parse(&argv[3..])?),
         _ => return Err(CommandError::Syntax),
@@ -34,9 +34,9 @@ pub(super) fn xpending(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let now_ms = db.now_ms() as i64;
     let group = db.get::<Stream>(&argv[1])?.and_then(|stream| stream.group(&argv[2]));
     let group = group.ok_or_else(|| no_group(&argv[1], &argv[2]))?;
-    Ok(match query {
+    Ok(match pending_filter {
         None => summary(group),
-        Some(query) => query.rows(group, now_ms),
+        Some(pending_filter) => pending_filter.rows(group, now_ms),
     })
 }
 
@@ -85,11 +85,11 @@ impl PendingFilter {
         if self.end < self.start {
             return Reply::Array(Vec::new());
         }
-        let mine =
+        let is_of_consumer =
             |pending: &PendingEntry| self.consumer.as_ref().is_none_or(|c| *c == pending.consumer);
         let idle = |pending: &PendingEntry| now_ms.wrapping_sub(pending.delivered_ms);
         let rows = group.pending().range(self.start..=self.end);
-        let rows = rows.filter(|(_, pending)| mine(pending));
+        let rows = rows.filter(|(_, pending)| is_of_consumer(pending));
         let rows = rows.filter(|(_, p)| self.idle_ms == 0 || self.idle_ms <= idle(p));
         let row = |(&id, pending): (&StreamId, &PendingEntry)| {
             Reply::Array(vec![

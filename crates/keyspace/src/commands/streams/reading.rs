@@ -36,9 +36,9 @@ const NO_NEW: &str = "ERR The > ID can be specified only when calling XREADGROUP
 
 impl ReadArgs {
     fn parse(argv: &Argv, in_script: bool) -> Result<ReadArgs, CommandError> {
-        let of_group = is_keyword(&argv[0], "xreadgroup");
-        let only_of_group = |option: &str| {
-            if of_group {
+        let is_xreadgroup = is_keyword(&argv[0], "xreadgroup");
+        let require_xreadgroup = |option: &str| {
+            if is_xreadgroup {
                 Ok(())
             } else {
                 Err(CommandError::text(format!(
@@ -46,7 +46,7 @@ impl ReadArgs {
                 )))
             }
         };
-        let mut reading =
+        let mut args =
             ReadArgs { count: 0, block: None, group: None, keys: Vec::new(), after: Vec::new() };
         let (mut group, mut no_ack) = (None, false);
         let mut rest = &argv[1..];
@@ -59,11 +59,11 @@ impl ReadArgs {
                     )));
                 }
                 [word, value, others @ ..] if is_keyword(word, "block") => {
-                    reading.block = Some(timeout(value)?);
+                    args.block = Some(timeout(value)?);
                     others
                 }
                 [word, value, others @ ..] if is_keyword(word, "count") => {
-                    reading.count = usize::try_from(int(value)?).unwrap_or(0);
+                    args.count = usize::try_from(int(value)?).unwrap_or(0);
                     others
                 }
                 [word, names @ ..] if is_keyword(word, "streams") && !names.is_empty() => {
@@ -71,27 +71,27 @@ impl ReadArgs {
                         return Err(CommandError::text(UNBALANCED));
                     }
                     let (keys, after) = names.split_at(names.len() / 2);
-                    (reading.keys, reading.after) = (keys.to_vec(), after.to_vec());
+                    (args.keys, args.after) = (keys.to_vec(), after.to_vec());
                     break;
                 }
-                [word, of, name, others @ ..] if is_keyword(word, "group") => {
-                    only_of_group("GROUP")?;
-                    group = Some((of.clone(), name.clone()));
+                [word, group_name, name, others @ ..] if is_keyword(word, "group") => {
+                    require_xreadgroup("GROUP")?;
+                    group = Some((group_name.clone(), name.clone()));
                     others
                 }
                 [word, others @ ..] if is_keyword(word, "noack") => {
-                    only_of_group("NOACK")?;
+                    require_xreadgroup("NOACK")?;
                     no_ack = true;
                     others
                 }
                 _ => return Err(CommandError::Syntax),
             };
         }
-        if of_group && group.is_none() {
+        if is_xreadgroup && group.is_none() {
             return Err(CommandError::text("ERR Missing GROUP option for XREADGROUP"));
         }
-        reading.group = group.map(|(group, name)| GroupReader { group, name, no_ack });
-        Ok(reading)
+        args.group = group.map(|(group, name)| GroupReader { group, name, no_ack });
+        Ok(args)
     }
 
     fn max_count(&self) -> usize {
@@ -106,15 +106,15 @@ fn timeout(word: &Bytes) -> Result<u64, CommandError> {
 }
 
 pub(super) fn xread(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
-    let reading = ReadArgs::parse(argv, db.in_script)?;
+    let args = ReadArgs::parse(argv, db.in_script)?;
     db.prevent_propagation();
-    let after = reading.resolve(db)?;
-    let reply = reading.read(db, &after)?;
-    if let (Reply::NilArray, Some(ms)) = (&reply, reading.block) {
+    let after = args.resolve(db)?;
+    let reply = args.read(db, &after)?;
+    if let (Reply::NilArray, Some(ms)) = (&reply, args.block) {
         let until = (ms != 0).then(|| db.now + Millis(ms));
-        let count = if reading.count == 0 { BLOCKED_DEFAULT_COUNT } else { reading.count };
-        let operation = BlockedOperation::Read(StreamReader { after, count, group: reading.group });
-        db.wait = Some(KeyWait { operation, keys: reading.keys, until });
+        let count = if args.count == 0 { BLOCKED_DEFAULT_COUNT } else { args.count };
+        let operation = BlockedOperation::Read(StreamReader { after, count, group: args.group });
+        db.wait = Some(KeyWait { operation, keys: args.keys, until });
     }
     Ok(reply)
 }
@@ -127,8 +127,8 @@ impl ReadArgs {
         ids.map(|(key, word)| {
             let stream = db.get::<Stream>(key)?;
             if let Some(GroupReader { group, .. }) = &self.group {
-                let there = stream.is_some_and(|stream| stream.group(group).is_some());
-                if !there {
+                let has_group = stream.is_some_and(|stream| stream.group(group).is_some());
+                if !has_group {
                     return Err(no_group(key, group));
                 }
             }
@@ -153,8 +153,8 @@ impl ReadArgs {
         let mut found = Vec::new();
         for (key, &after) in self.keys.iter().zip(after) {
             let Some(stream) = db.get::<Stream>(key)? else { continue };
-            let top = stream.last_entry().map(|entry| entry.id);
-            let has_after = |id: StreamId| top.is_some_and(|top| id < top);
+            let last_id = stream.last_entry().map(|entry| entry.id);
+            let has_after = |id: StreamId| last_id.is_some_and(|last_id| id < last_id);
             let rows = match &self.group {
                 None if has_after(after) => read(stream, after, self.max_count()),
                 None => continue,

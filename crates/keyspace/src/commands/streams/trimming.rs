@@ -16,17 +16,17 @@ pub(super) fn xtrim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     let (Some(stream), Some(trim)) = (db.get_mut::<Stream>(key)?, options.trim) else {
         return Ok(Reply::Int(0));
     };
-    let gone = stream.trim(&trim);
-    if 0 < gone {
-        let mut effective = argv.to_vec();
+    let removed_count = stream.trim(&trim);
+    if 0 < removed_count {
+        let mut propagated = argv.to_vec();
         if trim.is_approximate {
-            make_exact(&mut effective, options.trim_at, &trim, stream);
+            make_exact(&mut propagated, options.trim_at, &trim, stream);
         }
-        db.changed_quietly(key, gone);
+        db.changed_quietly(key, removed_count);
         db.notify("xtrim", key);
-        db.rewrite(Argv::new(effective));
+        db.rewrite(Argv::new(propagated));
     }
-    Ok(Reply::Int(gone as i64))
+    Ok(Reply::Int(removed_count as i64))
 }
 
 /// Replaces `~` with `=`, and the threshold at index `at` with the stream's resulting length or first ID.

@@ -25,9 +25,9 @@ impl StreamReader {
         key: &Bytes,
     ) -> Result<Option<Reply>, CommandError> {
         let Some(stream) = db.get::<Stream>(key)? else { return Ok(None) };
-        let place = keys.iter().position(|other| other == key).unwrap_or(0);
+        let key_ix = keys.iter().position(|other| other == key).unwrap_or(0);
         let after = match &self.group {
-            None => self.after.get(place).copied().unwrap_or_default(),
+            None => self.after.get(key_ix).copied().unwrap_or_default(),
             Some(consumer) => {
                 let group = stream.group(&consumer.group);
                 group.ok_or_else(|| CommandError::text(GROUP_DELETED))?.last
@@ -47,8 +47,8 @@ impl StreamReader {
 /// Entries by stream: pairs in RESP2, a map in RESP3.
 pub(super) fn by_stream(found: Vec<(Reply, Reply)>) -> Reply {
     let pair = |(key, rows): (Reply, Reply)| Reply::Array(vec![key, rows]);
-    let listed = Reply::Array(found.iter().cloned().map(pair).collect());
-    Reply::ByProtocol(Box::new([listed, Reply::Map(found)]))
+    let pairs = Reply::Array(found.iter().cloned().map(pair).collect());
+    Reply::ByProtocol(Box::new([pairs, Reply::Map(found)]))
 }
 
 /// The entries after an id.
@@ -100,8 +100,8 @@ impl GroupReader {
         let now_ms = db.now_ms() as i64;
         self.visit(db, key, |stream, group, _| {
             let from = after.next().unwrap_or(StreamId::MIN);
-            let mine = group.consumers().get(&self.name);
-            let ids = mine.into_iter().flat_map(|mine| mine.pending.range(from..)).take(count);
+            let consumer = group.consumers().get(&self.name);
+            let ids = consumer.into_iter().flat_map(|consumer| consumer.pending.range(from..)).take(count);
             let ids: Vec<StreamId> = ids.copied().collect();
             let mut rows = Vec::new();
             for id in ids {
@@ -127,14 +127,14 @@ impl GroupReader {
         let (now_ms, mut effects) = (db.now_ms() as i64, Vec::new());
         let Some(stream) = db.get_mut::<Stream>(key)? else { return Ok(Vec::new()) };
         let visited = stream.with_group(&self.group, |stream, group| {
-            let fresh = group.touch_consumer(&self.name, now_ms);
-            if fresh && self.no_ack {
+            let is_new_consumer = group.touch_consumer(&self.name, now_ms);
+            if is_new_consumer && self.no_ack {
                 effects.push(propagated::create_consumer(key, &self.group, &self.name));
             }
-            (fresh, read(stream, group, &mut effects))
+            (is_new_consumer, read(stream, group, &mut effects))
         });
-        let Some((fresh, rows)) = visited else { return Ok(Vec::new()) };
-        propagate(db, key, fresh, effects);
+        let Some((is_new_consumer, rows)) = visited else { return Ok(Vec::new()) };
+        propagate(db, key, is_new_consumer, effects);
         Ok(rows)
     }
 
@@ -144,10 +144,10 @@ impl GroupReader {
 }
 
 /// Propagates `effects`. The read counts as one change, and a new consumer as another.
-fn propagate(db: &mut Db<'_>, key: &Bytes, fresh: bool, effects: Vec<Argv>) {
-    if fresh {
+fn propagate(db: &mut Db<'_>, key: &Bytes, is_new_consumer: bool, effects: Vec<Argv>) {
+    if is_new_consumer {
         db.notify("xgroup-createconsumer", key);
     }
     effects.into_iter().for_each(|effect| db.also_propagate(effect));
-    (0..1 + u64::from(fresh)).for_each(|_| db.count_change());
+    (0..1 + u64::from(is_new_consumer)).for_each(|_| db.count_change());
 }

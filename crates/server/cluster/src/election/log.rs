@@ -36,9 +36,9 @@ impl Cluster {
             ServerEvent::ElectionStarted { epoch, needed: self.quorum() },
             out,
             |it| {
-                let own = it.shown_epoch(PeerIx::MYSELF);
+                let config_epoch = it.shown_epoch(PeerIx::MYSELF);
                 format!(
-                    "Starting a failover election for epoch {epoch}, node config epoch is {own}"
+                    "Starting a failover election for epoch {epoch}, node config epoch is {config_epoch}"
                 )
             },
         );
@@ -53,16 +53,16 @@ impl Cluster {
     ) {
         let now = Stamp::from(cx.now);
         let failed_for = now.since(self.peer(master).fail_time());
-        let quiet = cx.config.cluster_node_timeout.0 + QUIET_PERIOD_MS;
+        let quiet_ms = cx.config.cluster_node_timeout.0 + QUIET_PERIOD_MS;
         let election = &mut self.election;
-        let again = election.obstacle == Some(why)
+        let is_repeat = election.obstacle == Some(why)
             && now.since(election.obstacle_reported) < self.rules.obstacle_log_period;
-        if again {
+        if is_repeat {
             return;
         }
         election.obstacle = Some(why);
         if self.peer(master).has_failed()
-            && failed_for < quiet
+            && failed_for < quiet_ms
             && !self.rules.logs_obstacles_at_once
         {
             return;

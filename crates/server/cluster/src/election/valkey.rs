@@ -19,8 +19,8 @@ const EMPTY_REPLICA_DELAY_MS: u64 = 500;
 
 /// Redis's delay, plus one unit for each failed shard that goes first.
 fn ranked_delay_ms(unit: u64, jitter: u64, rank: u32, master_rank: u32, offset: u64) -> u64 {
-    let empty = if offset == 0 { EMPTY_REPLICA_DELAY_MS } else { 0 };
-    election_delay_ms(unit, jitter, rank) + unit * u64::from(master_rank) + empty
+    let empty_delay = if offset == 0 { EMPTY_REPLICA_DELAY_MS } else { 0 };
+    election_delay_ms(unit, jitter, rank) + unit * u64::from(master_rank) + empty_delay
 }
 
 impl Cluster {

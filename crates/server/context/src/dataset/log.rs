@@ -24,7 +24,7 @@ pub fn log_rdb_header(
     log: &mut ServerLog,
     format: RdbFormat,
     now: Time,
-    made: Time,
+    created_at: Time,
     used_memory: u64,
 ) {
     let (product, version) = (format.writer.product(), format.writer.version());
@@ -33,7 +33,7 @@ pub fn log_rdb_header(
     } else if format.writer.rules().shared_rdb_version.is_none() {
         log.write(Notice, format!("Loading RDB produced by version {version}"));
     }
-    log.write(Notice, format!("RDB age {} seconds", now.unix_s().saturating_sub(made.unix_s())));
+    log.write(Notice, format!("RDB age {} seconds", now.unix_s().saturating_sub(created_at.unix_s())));
     let hundredths = (used_memory * 100 + (1 << 19)) >> 20;
     let (whole, rest) = (hundredths / 100, hundredths % 100);
     log.write(Notice, format!("RDB memory usage when created {whole}.{rest:02} Mb"));
@@ -65,10 +65,10 @@ pub fn log_keys_loaded(log: &mut ServerLog, loaded: u64, expired: u64) {
 pub fn log_keys_saved(
     log: &mut ServerLog,
     writer: LogWriter,
-    saved: impl FnOnce() -> super::Snapshot,
+    take_snapshot: impl FnOnce() -> super::Snapshot,
 ) {
     if log.profile().rules().logs_saved_keys && log.is_enabled(Notice) {
-        let snapshot = saved();
+        let snapshot = take_snapshot();
         let (keys, bytes) = (snapshot.keyspace.len(), snapshot.rdb().len());
         log.write_as(
             writer,

@@ -1,4 +1,4 @@
-//! Writes the Redis log line for each `Fact`, an event that a node reports. Some facts, such as a received vote or a
+//! Writes the Redis log line for each `ServerEvent` that a node reports. Some, such as a received vote or a
 //! node joining, have no line.
 //!
 //! In Redis: the calls of `serverLog` in cluster.c and replication.c (7.0.15).
@@ -10,11 +10,11 @@ use slotlab_common::model::server_event::{
     Denial, FailClearedReason, ManualMode, NoFailoverReason, ReplicaReason,
 };
 
-/// Writes the log line for a fact. The match has no wildcard arm, so that every new fact must decide whether it is
+/// Writes the log line for an event. The match has no wildcard arm, so every new event must decide whether it is
 /// logged.
 #[expect(clippy::too_many_lines, reason = "a table, one row a fact")]
-pub fn log_event(log: &mut ServerLog, fact: &ServerEvent) {
-    match fact {
+pub fn log_event(log: &mut ServerLog, event: &ServerEvent) {
+    match event {
         ServerEvent::OwnAddress { ip } => {
             log.write(Warning, format_args!("IP address for this node updated to {ip}"))
         }
@@ -22,11 +22,11 @@ pub fn log_event(log: &mut ServerLog, fact: &ServerEvent) {
             log.write(Warning, format_args!("Address updated for node {peer}, now {ip}:{port}"))
         }
         ServerEvent::LinkOverLimit { peer, outbound, bytes } => {
-            let way = if *outbound { "to" } else { "from" };
+            let direction = if *outbound { "to" } else { "from" };
             log.write(
                 Warning,
                 format_args!(
-                    "Freeing cluster link({way} node {peer}, used memory: {bytes}) due to \
+                    "Freeing cluster link({direction} node {peer}, used memory: {bytes}) due to \
                      exceeding send buffer memory limit."
                 ),
             )

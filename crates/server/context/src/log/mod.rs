@@ -132,11 +132,11 @@ pub struct LogFilter {
 impl LogFilter {
     /// The filter of a server with this configuration, before it replicates.
     pub fn new(config: &Config) -> LogFilter {
-        let word = |name| config.get(name).unwrap_or_default();
-        let least =
-            word("logfile").is_empty().then(|| Level::from_name(&word("loglevel"))).flatten();
+        let setting = |name| config.get(name).unwrap_or_default();
+        let threshold =
+            setting("logfile").is_empty().then(|| Level::from_name(&setting("loglevel"))).flatten();
         let (profile, rdb_channel) = (config.profile(), config.uses_rdb_channel());
-        LogFilter { min_level: least, writer: LogWriter::Master, profile, rdb_channel }
+        LogFilter { min_level: threshold, writer: LogWriter::Master, profile, rdb_channel }
     }
     /// Returns the filter with its role set to replica or master.
     #[must_use]
@@ -169,7 +169,7 @@ pub struct ServerLog {
 impl ServerLog {
     /// Whether lines of this level pass the filter.
     pub fn is_enabled(&self, level: Level) -> bool {
-        self.filter.min_level.is_some_and(|least| least <= level)
+        self.filter.min_level.is_some_and(|threshold| threshold <= level)
     }
     /// Appends a line if `level` passes the filter.
     pub fn write(&mut self, level: Level, text: impl fmt::Display) {

@@ -21,12 +21,12 @@ impl ServerLog {
         let build = "bits=64, commit=00000000, modified=0";
         let version = format!("Redis version={VERSION}, {build}, pid={PID}, just started");
         self.write_as(early, Warning, version);
-        let read = if bare {
+        let config_line = if bare {
             "Warning: no config file specified, using the default config. In order to specify a config file use redis-server /path/to/redis.conf"
         } else {
             "Configuration loaded"
         };
-        self.write_as(early, Warning, read);
+        self.write_as(early, Warning, config_line);
         self.write(Notice, "monotonic clock: POSIX clock_gettime");
     }
 

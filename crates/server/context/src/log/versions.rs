@@ -44,6 +44,7 @@ impl ServerLog {
     }
 }
 
+/// Applies the `LogTerms` section of the version's text catalog to a line.
 fn translate_words(profile: Profile, text: &str) -> String {
     profile.translate(Section::LogTerms, text).map_or_else(|| text.to_owned(), |new| new.concat())
 }

@@ -14,16 +14,16 @@ use yew::prelude::*;
 /// The section, for a gradebook that has columns.
 pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let choose = dispatch
+    let on_choose = dispatch
         .reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
     let columns = &classroom.gradebook.columns;
     let option = |it: &ScoreColumn| Some(super::option(it.key.as_ref()?, &it.title, it.is_chosen));
-    let other =
+    let unlisted_option =
         columns.iter().all(|it| !it.is_chosen).then(|| super::option("", &classroom.title, true));
     html! {
         <>
             <div class="desk-says">
-                <select class="field" onchange={choose} aria-label={say("gradebook-details")}>{ for other.into_iter().chain(columns.iter().filter_map(option)) }</select>
+                <select class="field" onchange={on_choose} aria-label={say("gradebook-details")}>{ for unlisted_option.into_iter().chain(columns.iter().filter_map(option)) }</select>
                 <p>{ &classroom.summary }</p>
                 if !classroom.csv.is_empty() {
                     <button class="btn" onclick={send(dispatch, ClassroomMessage::Save(classroom.csv.clone()))}>{ say("classroom-csv") }</button>
@@ -36,7 +36,7 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback
                     <aside>
                         if !classroom.bars.is_empty() {
                             <h3>{ say("classroom-predicted") }</h3>
-                            { for classroom.bars.iter().map(|own| bars(own, lang)) }
+                            { for classroom.bars.iter().map(|predictions| bars(predictions, lang)) }
                             <p class="sec">{ say("classroom-never-marked") }</p>
                         }
                         <p class="sec">{ say("classroom-proves") }</p>
@@ -48,17 +48,17 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback
 }
 
 fn table(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let head = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
-        let order = sorted.map(|turned| if turned { "descending" } else { "ascending" });
+    let header_cell = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
+        let order = sorted.map(|is_descending| if is_descending { "descending" } else { "ascending" });
         html! {
             <th scope="col" aria-sort={order}><button onclick={send(dispatch, ClassroomMessage::Sort(nth))}>
-                { title }if let Some(turned) = sorted { <IconView icon={if *turned { Icon::Up } else { Icon::Down }} /> }
+                { title }if let Some(is_descending) = sorted { <IconView icon={if *is_descending { Icon::Up } else { Icon::Down }} /> }
             </button></th>
         }
     };
     html! {
         <table>
-            <thead><tr>{ for classroom.columns.iter().enumerate().map(head) }<td /></tr></thead>
+            <thead><tr>{ for classroom.columns.iter().enumerate().map(header_cell) }<td /></tr></thead>
             <tbody>{ for classroom.rows.iter().map(|row| row_view(row, &classroom.columns, lang, dispatch)) }</tbody>
         </table>
     }
@@ -85,8 +85,8 @@ fn row_view(
     let cell = |(nth, text): (usize, &String)| {
         // Where a row is shown as a card, each cell is labelled with its column's name. A refused hand-in needs no
         // labels.
-        let titled = columns.get(nth).filter(|_| row.outcome != GradeOutcome::Refused);
-        let title = titled.map(|(title, _)| title.clone());
+        let column = columns.get(nth).filter(|_| row.outcome != GradeOutcome::Refused);
+        let title = column.map(|(title, _)| title.clone());
         match nth {
             0 => html! { <th scope="row">{ text }</th> },
             1 => html! {
@@ -109,15 +109,15 @@ fn row_view(
 }
 
 /// A bar chart of the predictions. The choice that happened is solid, the others are hatched, and each shows its count.
-fn bars(own: &PredictionBars, lang: Lang) -> Html {
-    let most = own.choices.iter().map(|(_, count, _)| *count).max().unwrap_or(0).max(1);
+fn bars(predictions: &PredictionBars, lang: Lang) -> Html {
+    let max_count = predictions.choices.iter().map(|(_, count, _)| *count).max().unwrap_or(0).max(1);
     html! {
         <div class="bars">
-            <b>{ &own.question }</b>
-            <ul>{ for own.choices.iter().map(|(description, count, happened)| html! {
+            <b>{ &predictions.question }</b>
+            <ul>{ for predictions.choices.iter().map(|(description, count, happened)| html! {
                 <li class={(*happened != 0).then_some("was")}>
                     <span>{ description }if *happened != 0 { <small>{ " " }<IconView icon={Icon::Check} />{ word(lang, "classroom-happened") }</small> }</span>
-                    <meter max={most.to_string()} value={count.to_string()} aria-hidden="true" /><b>{ count }</b>
+                    <meter max={max_count.to_string()} value={count.to_string()} aria-hidden="true" /><b>{ count }</b>
                 </li>
             }) }</ul>
         </div>

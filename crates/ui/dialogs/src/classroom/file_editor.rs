@@ -3,7 +3,7 @@
 use slotlab_ui_kit::input;
 use yew::prelude::*;
 
-/// The field, and below it a remark or the error in the text.
+/// The field, and below it a note or the error in the text.
 pub(super) fn field(
     label: &str,
     text: &str,

@@ -26,10 +26,10 @@ pub(super) fn section(props: &ClassroomDialogProps, dispatch: &Callback<Message>
             <HandInInputs {lang} />
             <div id="marks" tabindex="-1">
                 <p role="status" class="account" aria-busy={classroom.progress.is_some().to_string()}>{ &book.input_summary }</p>
-                if let Some((done, of)) = classroom.progress {
+                if let Some((done, total)) = classroom.progress {
                     <p class="grade-progress">
-                        <progress max={of.to_string()} value={done.to_string()} aria-labelledby="grade-progress" />
-                        <span id="grade-progress">{ progress(lang, (done, of)) }</span>
+                        <progress max={total.to_string()} value={done.to_string()} aria-labelledby="grade-progress" />
+                        <span id="grade-progress">{ progress(lang, (done, total)) }</span>
                     </p>
                 }
                 if !(open.is_empty() && book.problems.is_empty()) { <h3>{ say("teacher-attention") }</h3> }

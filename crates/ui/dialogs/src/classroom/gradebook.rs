@@ -57,11 +57,11 @@ pub(super) fn restore(
     onclick: Callback<MouseEvent>,
     lang: Lang,
 ) -> Html {
-    let described = format!("{id}-says");
+    let description_id = format!("{id}-says");
     html! {
         <p class="row-of taken">
-            <button class="btn" {id} aria-describedby={described.clone()} {onclick}>{ word(lang, id) }</button>
-            <span class="sec" id={described}>{ description }</span>
+            <button class="btn" {id} aria-describedby={description_id.clone()} {onclick}>{ word(lang, id) }</button>
+            <span class="sec" id={description_id}>{ description }</span>
         </p>
     }
 }
@@ -77,15 +77,15 @@ pub(super) fn problems(lines: &[String], lang: Lang, dispatch: &Callback<Message
 
 pub(super) fn settings(book: &GradebookView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let typed = |make: fn(String) -> GradebookMessage| {
-        dispatch.reform(move |event: InputEvent| gradebook_message(make(input::value(&event))))
+    let on_typed = |to_message: fn(String) -> GradebookMessage| {
+        dispatch.reform(move |event: InputEvent| gradebook_message(to_message(input::value(&event))))
     };
     html! {
         <details class="desk-more">
             <summary>{ say("gradebook-settings") }</summary>
             <div>
                 <label for="gradebook-title">{ say("gradebook-title") }</label>
-                <input class="field" id="gradebook-title" value={book.title.clone()} oninput={typed(GradebookMessage::Rename)} maxlength="80" autocomplete="off" />
+                <input class="field" id="gradebook-title" value={book.title.clone()} oninput={on_typed(GradebookMessage::Rename)} maxlength="80" autocomplete="off" />
                 if !book.books.is_empty() {
                     <p class="row-of">
                         <button class="btn" onclick={click(dispatch, GradebookMessage::New)}>{ say("gradebook-new") }</button>

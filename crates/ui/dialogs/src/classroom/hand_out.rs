@@ -25,7 +25,7 @@ const SHARED: Message = Message::Classroom(ClassroomMessage::HandOut(HandOutMess
 /// The section.
 pub(super) fn section(
     props: &ClassroomDialogProps,
-    copied: &CopyStatus,
+    copy_status: &CopyStatus,
     dispatch: &Callback<Message>,
 ) -> Html {
     let ClassroomDialogProps { classroom, hand_out, .. } = props;
@@ -39,7 +39,7 @@ pub(super) fn section(
             <section class="ways">
                 if let Some(address) = &classroom.link {
                     <h3>{ say("classroom-link") }</h3>
-                    { link(address, classroom.qr_code.as_ref(), copied, lang, dispatch) }
+                    { link(address, classroom.qr_code.as_ref(), copy_status, lang, dispatch) }
                     { for classroom.link_note.iter().chain(&classroom.link_warning).map(|description| html! { <p class="sec">{ description }</p> }) }
                     { link_alternatives(props, dispatch) }
                 } else {
@@ -85,16 +85,16 @@ fn link_alternatives(props: &ClassroomDialogProps, dispatch: &Callback<Message>)
 
 fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
-    let choose = dispatch
+    let on_choose = dispatch
         .reform(|event: Event| Message::Classroom(ClassroomMessage::Choose(input::value(&event))));
     let edit = |msg: ExerciseEditorMessage| send(dispatch, ClassroomMessage::Editor(msg));
-    let none = classroom.exercises.iter().all(|(.., chosen)| !chosen);
+    let is_none_chosen = classroom.exercises.iter().all(|(.., chosen)| !chosen);
     let options =
         classroom.exercises.iter().map(|(key, title, chosen)| super::option(key, title, *chosen));
     html! {
         <>
-            <select class="field" onchange={choose} aria-label={say("classroom-exercise")}>
-                <option value="" selected={none} disabled=true>{ say("classroom-exercise") }</option>
+            <select class="field" onchange={on_choose} aria-label={say("classroom-exercise")}>
+                <option value="" selected={is_none_chosen} disabled=true>{ say("classroom-exercise") }</option>
                 { for options }
             </select>
             if let Some((text, error)) = &classroom.editor {
@@ -106,7 +106,7 @@ fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -
                     <button class="btn" onclick={edit(ExerciseEditorMessage::Copy)}>{ say("editor-duplicate") }</button>
                     <button class="btn bare" onclick={send(dispatch, ClassroomMessage::Remove)}>{ say("classroom-remove") }</button>
                 </p>
-            } else if !none {
+            } else if !is_none_chosen {
                 <p class="row-of"><button class="btn" onclick={edit(ExerciseEditorMessage::Copy)}>{ say("editor-copy") }</button></p>
             }
         </>
@@ -116,13 +116,13 @@ fn choice(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -
 fn editor(text: &str, error: Option<&str>, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let edit = |msg: ExerciseEditorMessage| send(dispatch, ClassroomMessage::Editor(msg));
-    let typed = dispatch.reform(|text| {
+    let on_text = dispatch.reform(|text| {
         Message::Classroom(ClassroomMessage::Editor(ExerciseEditorMessage::Text(text)))
     });
     let help = say("editor-help");
     html! {
         <>
-            { super::file_editor::field(&say("editor-text"), text, error.map_or(Ok(help.as_str()), Err), &typed) }
+            { super::file_editor::field(&say("editor-text"), text, error.map_or(Ok(help.as_str()), Err), &on_text) }
             { ManualPage::LessonFormat.link(lang) }
             <p class="row-of">
                 <button class="btn pri" disabled={error.is_some()} aria-describedby={error.map(|_| "exercise-help")} onclick={edit(ExerciseEditorMessage::Save)}>{ say("editor-save") }</button>
@@ -148,13 +148,13 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
     let dispatch = use_dispatch();
     let say = |id: &str| word(*lang, id);
     let withholds = hand_out.withholds_solutions;
-    let effect = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
-    let change = |msg: HandOutMessage| Message::Classroom(ClassroomMessage::HandOut(msg));
+    let effect_id = if withholds { "hand-out-withheld" } else { "hand-out-not-withheld" };
+    let to_message = |msg: HandOutMessage| Message::Classroom(ClassroomMessage::HandOut(msg));
     let open = dispatch.reform(move |event: Event| {
-        change(HandOutMessage::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
+        to_message(HandOutMessage::Assignment(input::value(&event).parse().unwrap_or(usize::MAX)))
     });
     let title = dispatch
-        .reform(move |event: InputEvent| change(HandOutMessage::Title(input::value(&event))));
+        .reform(move |event: InputEvent| to_message(HandOutMessage::Title(input::value(&event))));
     let is_new = form.index == form.saved.len();
     let saved = form.saved.iter().enumerate();
     let saved = saved.map(|(nth, title)| super::option(&nth.to_string(), title, nth == form.index));
@@ -181,10 +181,10 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
             <p role="status" class="sec">{ &form.summary }</p>
             <label class="desk-option">
                 <input type="checkbox" checked={withholds} disabled={form.is_fixed} aria-describedby="hand-out-solutions"
-                    onchange={dispatch.reform(move |_: Event| change(HandOutMessage::WithholdSolutions(!withholds)))} />
+                    onchange={dispatch.reform(move |_: Event| to_message(HandOutMessage::WithholdSolutions(!withholds)))} />
                 { say("hand-out-withhold") }
             </label>
-            <p class="sec" id="hand-out-solutions">{ say(effect) }</p>
+            <p class="sec" id="hand-out-solutions">{ say(effect_id) }</p>
             if let Some(scoring) = scoring { <p class="sec">{ scoring }</p> }
         </>
     }
@@ -195,32 +195,32 @@ fn AssignmentFields(props: &AssignmentFieldsProps) -> Html {
 fn Exercises(props: &AssignmentFieldsProps) -> Html {
     let AssignmentFieldsProps { form, groups, hand_out, lang, .. } = props;
     let dispatch = use_dispatch();
-    let exercise = |(key, title, is_in): &(String, String, bool)| {
+    let exercise = |(key, title, is_included): &(String, String, bool)| {
         let toggle =
             Message::Classroom(ClassroomMessage::HandOut(HandOutMessage::Toggle(key.clone())));
-        let disabled = form.is_fixed || (form.is_full && !is_in);
+        let disabled = form.is_fixed || (form.is_full && !is_included);
         let reason = if form.is_fixed { "hand-out-fixed" } else { "hand-out-full" };
         html! {
             <label key={key.clone()}>
-                <input type="checkbox" checked={*is_in} {disabled} aria-describedby={disabled.then_some(reason)}
+                <input type="checkbox" checked={*is_included} {disabled} aria-describedby={disabled.then_some(reason)}
                     onchange={dispatch.reform(move |_: Event| toggle.clone())} />
                 { title }
                 if hand_out.individual.contains(key) { { " " }<small>{ word(*lang, "hand-out-individual") }</small> }
             </label>
         }
     };
-    let ticked = |group: &ExerciseGroup| group.exercises.iter().filter(|it| it.2).count();
+    let ticked_count = |group: &ExerciseGroup| group.exercises.iter().filter(|it| it.2).count();
     // Initially open the groups that have a ticked exercise, or else the first. Ticking later opens or closes nothing.
-    let initial = use_memo((form.index, groups.len()), |_| {
-        let open: Vec<_> = groups.iter().filter(|it| 0 < ticked(it)).collect();
+    let initially_open = use_memo((form.index, groups.len()), |_| {
+        let open: Vec<_> = groups.iter().filter(|it| 0 < ticked_count(it)).collect();
         let first = groups.first().filter(|_| open.is_empty());
         open.into_iter().chain(first).map(|it| it.title.clone()).collect::<Vec<_>>()
     });
     html! {
         <div class="desk-ticks" role="group" aria-label={word(*lang, "hand-out-exercises")}>
             for group in groups {
-                <details key={format!("{} {}", form.index, group.title)} open={initial.contains(&group.title)}>
-                    <summary>{ &group.title }{ " " }<small>{ format!("{}/{}", ticked(group), group.exercises.len()) }</small></summary>
+                <details key={format!("{} {}", form.index, group.title)} open={initially_open.contains(&group.title)}>
+                    <summary>{ &group.title }{ " " }<small>{ format!("{}/{}", ticked_count(group), group.exercises.len()) }</small></summary>
                     <div>{ for group.exercises.iter().map(exercise) }</div>
                 </details>
             }
@@ -231,13 +231,13 @@ fn Exercises(props: &AssignmentFieldsProps) -> Html {
 fn link(
     link: &str,
     code: Option<&QrCodeView>,
-    copied: &CopyStatus,
+    copy_status: &CopyStatus,
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let description = copied.message_for(link, "share-code-copied").unwrap_or("share-copy");
+    let description = copy_status.message_for(link, "share-code-copied").unwrap_or("share-copy");
     let message = Message::Share(ShareMessage::Copy(link.to_owned()));
-    let (shared, on_copy) = (dispatch.reform(|()| SHARED), dispatch.clone());
+    let (on_shared, on_copy) = (dispatch.reform(|()| SHARED), dispatch.clone());
     let copy = move |_: MouseEvent| {
         on_copy.emit(message.clone());
         on_copy.emit(SHARED);
@@ -246,11 +246,11 @@ fn link(
         <>
             <p class="row-of snippet">
                 <input class="field mono" readonly=true value={link.to_owned()} aria-label={word(lang, "classroom-link")}
-                    oncopy={shared.reform(|_| ())} ondragstart={shared.reform(|_| ())} oncontextmenu={shared.reform(|_| ())} />
+                    oncopy={on_shared.reform(|_| ())} ondragstart={on_shared.reform(|_| ())} oncontextmenu={on_shared.reform(|_| ())} />
                 <button class="btn pri" onclick={copy}>{ word(lang, description) }</button>
             </p>
             if let Some(QrCodeView { side, path }) = code {
-                <details class="qr" key={link} ontoggle={shared.reform(|_| ())}>
+                <details class="qr" key={link} ontoggle={on_shared.reform(|_| ())}>
                     <summary>{ word(lang, "classroom-code") }</summary>
                     <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={word(lang, "classroom-code-says")} shape-rendering="crispEdges">
                         <path class="paper" d={format!("M0 0h{side}v{side}h-{side}z")} /><path d={path.clone()} />

@@ -105,6 +105,7 @@ fn editor(editor: &ClassEditor, lang: Lang, dispatch: &Callback<Message>) -> Htm
     }
 }
 
+/// Focuses the editor's text field and selects the range from `start` to `end`.
 fn select(start: u32, end: u32) {
     let field = web_sys::window().and_then(|it| it.document()?.get_element_by_id("exercise-text"));
     let Some(field) = field.and_then(|it| it.dyn_into::<HtmlTextAreaElement>().ok()) else {

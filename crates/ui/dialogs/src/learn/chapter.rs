@@ -20,16 +20,16 @@ pub(super) fn Chapter(props: &ChapterProps) -> Html {
     let ChapterProps { index, chapter, shows_challenges, lang } = props;
     let dispatch = use_dispatch();
     let links = if *shows_challenges { &chapter.challenges } else { &chapter.steps };
-    let done =
+    let done_count =
         links.iter().filter(|it| matches!(it.state, LinkState::Done | LinkState::Par)).count();
     let class = classes!(
         "learn-chapter",
-        (done == links.len()).then_some("is-done"),
+        (done_count == links.len()).then_some("is-done"),
         (chapter.is_current && !shows_challenges).then_some("is-current")
     );
     html! {
         <div {class}>
-            <h3><span class="learn-number">{ index + 1 }</span>{ " " }<span>{ &chapter.title }</span>{ " " }<small>{ format!("{done}/{}", links.len()) }</small></h3>
+            <h3><span class="learn-number">{ index + 1 }</span>{ " " }<span>{ &chapter.title }</span>{ " " }<small>{ format!("{done_count}/{}", links.len()) }</small></h3>
             { list(links, *lang, &dispatch) }
             if !shows_challenges { <Related chapter={chapter.clone()} lang={*lang} /> }
         </div>

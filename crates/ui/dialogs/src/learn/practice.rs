@@ -48,9 +48,9 @@ fn choice_view(choice: &DrillChoice, onclick: Callback<MouseEvent>) -> Html {
         (Some(false), true) => ("wrong", Some(Icon::Cross)),
         _ => ("", None),
     };
-    let done = choice.is_right.is_some();
+    let is_answered = choice.is_right.is_some();
     html! {
-        <button {class} aria-disabled={done.to_string()} aria-describedby="drill-verdict" aria-pressed={choice.is_chosen.to_string()} {onclick}>
+        <button {class} aria-disabled={is_answered.to_string()} aria-describedby="drill-verdict" aria-pressed={choice.is_chosen.to_string()} {onclick}>
             <span class="n">if let Some(icon) = icon { <IconView {icon} /> }</span><code>{ &choice.text }</code>
         </button>
     }

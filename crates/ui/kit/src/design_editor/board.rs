@@ -20,14 +20,14 @@ pub(super) fn editable(board: &Board, gestures: &Gestures, lang: Lang) -> Html {
     if board.editing == Editing::Nothing {
         return picture(board);
     }
-    let moved = gestures.held().and_then(|item| board.node(item));
+    let held_node = gestures.held().and_then(|item| board.node(item));
     let host = |(index, host): (usize, &BoardHost)| {
-        let (target, id) = (Target::Host(index), moved.map_or("board-add-to", |_| "board-move-to"));
+        let (target, id) = (Target::Host(index), held_node.map_or("board-add-to", |_| "board-move-to"));
         html! {
             <div key={index} class={host_class(host)} data-host={index.to_string()} onclick={gestures.on(move |it, _| it.drop_on(target))}>
                 { heading(host) }
                 if gestures.accepts(target) {
-                    <button class={classes!("design-drop", moved.map(|it| it.class.clone()), gestures.class(target))}>
+                    <button class={classes!("design-drop", held_node.map(|it| it.class.clone()), gestures.class(target))}>
                         { text(lang, id, &[("host", host.name.as_str().into())]) }
                     </button>
                 }
@@ -43,8 +43,8 @@ pub(super) fn dragged(board: &Board, gestures: &Gestures) -> Html {
     let Some((item, at)) = gestures.dragged() else { return Html::from("") };
     let is_master = item == Item::NewMaster;
     let class = if is_master { "sh-none is-master" } else { "sh-none" }.to_owned();
-    let new = BoardNode { is_master, class, ..BoardNode::default() };
-    let node = board.node(item).unwrap_or(&new);
+    let new_node = BoardNode { is_master, class, ..BoardNode::default() };
+    let node = board.node(item).unwrap_or(&new_node);
     html! {
         <svg class="design-dragged" aria-hidden="true"><g class={node.class.clone()} transform={at.translate()}>{ disc(board, node) }</g></svg>
     }
@@ -102,9 +102,9 @@ fn node_button(board: &Board, node: &BoardNode, gestures: &Gestures, lang: Lang)
 }
 
 fn aria_label(board: &Board, node: &BoardNode) -> String {
-    let facts = [&node.role, &node.note, &board.hosts[node.host].name].map(String::as_str);
-    let facts: Vec<&str> = facts.into_iter().filter(|it| !it.is_empty()).collect();
-    format!("{}: {}", node.name, facts.join(", "))
+    let details = [&node.role, &node.note, &board.hosts[node.host].name].map(String::as_str);
+    let details: Vec<&str> = details.into_iter().filter(|it| !it.is_empty()).collect();
+    format!("{}: {}", node.name, details.join(", "))
 }
 
 fn positioned(node: &BoardNode, content: Html) -> Html {

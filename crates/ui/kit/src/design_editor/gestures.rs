@@ -46,10 +46,10 @@ pub(super) fn use_gestures(
     let (root, gesture) = (use_node_ref(), use_state_eq(|| Gesture::None));
     let pointer = use_mut_ref(|| Pointer::Up);
     let gestures = Gestures { root, view: view.clone(), send: send.clone(), gesture, pointer };
-    let own = gestures.clone();
+    let this = gestures.clone();
     use_effect_with(*gestures.gesture, move |gesture| {
         if matches!(gesture, Gesture::Selected { by_keyboard: true, .. }) {
-            own.focus(".design-board .is-target");
+            this.focus(".design-board .is-target");
         }
     });
     gestures
@@ -66,8 +66,8 @@ pub(super) fn item_id(item: Item) -> String {
 
 impl Gestures {
     pub(super) fn on<E: 'static>(&self, handle: impl Fn(&Gestures, E) + 'static) -> Callback<E> {
-        let own = self.clone();
-        Callback::from(move |event| handle(&own, event))
+        let this = self.clone();
+        Callback::from(move |event| handle(&this, event))
     }
 
     pub(super) fn board(&self) -> Option<&Board> {
@@ -171,18 +171,18 @@ impl Gestures {
     }
 
     fn focus_next_target(&self, step: i32) {
-        let Some(all) =
+        let Some(targets) =
             self.root.cast::<Element>().and_then(|it| it.query_selector_all(".is-target").ok())
         else {
             return;
         };
-        let all: Vec<Element> =
-            (0..all.length()).filter_map(|it| all.item(it)?.dyn_into().ok()).collect();
-        let current = all.iter().position(|it| it.matches(":focus").unwrap_or(false)).unwrap_or(0);
-        let Some(next) = (current as i32 + step).checked_rem_euclid(all.len() as i32) else {
+        let targets: Vec<Element> =
+            (0..targets.length()).filter_map(|it| targets.item(it)?.dyn_into().ok()).collect();
+        let current = targets.iter().position(|it| it.matches(":focus").unwrap_or(false)).unwrap_or(0);
+        let Some(next) = (current as i32 + step).checked_rem_euclid(targets.len() as i32) else {
             return;
         };
-        focus_element(Some(all[next as usize].clone().unchecked_into()));
+        focus_element(Some(targets[next as usize].clone().unchecked_into()));
     }
 
     fn focus_item(&self, item: Item) {

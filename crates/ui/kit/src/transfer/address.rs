@@ -43,19 +43,19 @@ pub fn link() -> Option<String> {
 }
 
 /// Records the open lab in the browser's history, so that Back and Forward lead to it.
-pub fn record_visit(visit: &HistoryUpdate, lab: u64) {
+pub fn record_visit(update: &HistoryUpdate, lab: u64) {
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let lab = JsValue::from_f64(lab as f64);
     // In a frame, do not add entries to the embedding page's history.
-    let framed =
+    let is_framed =
         web_sys::window().is_some_and(|window| window.parent().ok().flatten() != Some(window));
     let address = || with_short_query(&(address() + &navigation_query()));
     // If this fails, the old URL only opens the run again on the next load.
-    let _ = match visit {
+    let _ = match update {
         HistoryUpdate::LinkOpened(text) if link().as_ref() == Some(text) => {
             history.replace_state(&lab, "")
         }
-        HistoryUpdate::LinkOpened(_) | HistoryUpdate::Push if !framed => {
+        HistoryUpdate::LinkOpened(_) | HistoryUpdate::Push if !is_framed => {
             history.push_state_with_url(&lab, "", Some(&address()))
         }
         HistoryUpdate::LinkOpened(_) | HistoryUpdate::Push | HistoryUpdate::Replace => {
@@ -104,7 +104,7 @@ fn navigation_query() -> String {
     let query = options(&query, &fragment).join("&");
     // Elsewhere `keys` starts a new lab, which a reload must not do again.
     let compares_keys = query.split(['?', '&']).any(|pair| pair == "topic=hash");
-    let is_ours = |pair: &&str| {
+    let is_kept = |pair: &&str| {
         pair.split('=').next().is_some_and(|name| {
             QUERY_NAMES.contains(&name)
                 || ["client", "client-option", "replay", "teachers", "present", "pin", "lang"]
@@ -114,7 +114,7 @@ fn navigation_query() -> String {
                 || what_if_option(name).is_some()
         })
     };
-    let pairs: Vec<&str> = query.trim_start_matches('?').split('&').filter(is_ours).collect();
+    let pairs: Vec<&str> = query.trim_start_matches('?').split('&').filter(is_kept).collect();
     if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) }
 }
 

@@ -25,17 +25,17 @@ pub fn copy_or_download(name: String, text: String) {
     write(text, Callback::from(save_instead));
 }
 
-/// Selects and copies the text of a field. `told` is called with whether copying succeeded.
-pub fn copy(field: &HtmlInputElement, told: Callback<bool>) {
+/// Selects and copies the text of a field. `on_done` is called with whether copying succeeded.
+pub fn copy(field: &HtmlInputElement, on_done: Callback<bool>) {
     field.select();
-    write(field.value(), told);
+    write(field.value(), on_done);
 }
 
 /// Tries the Clipboard API, then the older command, and reports whether either worked.
-fn write(text: String, done: Callback<bool>) {
-    let Some(writing) = write_to_clipboard(&text) else { return done.emit(copy_by_command(text)) };
+fn write(text: String, on_done: Callback<bool>) {
+    let Some(writing) = write_to_clipboard(&text) else { return on_done.emit(copy_by_command(text)) };
     spawn_local(async move {
-        done.emit(JsFuture::from(writing).await.is_ok() || copy_by_command(text));
+        on_done.emit(JsFuture::from(writing).await.is_ok() || copy_by_command(text));
     });
 }
 

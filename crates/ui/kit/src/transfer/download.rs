@@ -24,11 +24,11 @@ thread_local! {
     static NEXT_START: Cell<f64> = const { Cell::new(0.0) };
 }
 
-/// Downloads an exercise or an assignment as a SCORM package. `told` is called with whether that succeeded.
-pub fn save_scorm(title: String, run: String, told: Callback<bool>) {
+/// Downloads an exercise or an assignment as a SCORM package. `on_done` is called with whether that succeeded.
+pub fn save_scorm(title: String, run: String, on_done: Callback<bool>) {
     spawn_local(async move {
         let page = download_sibling(SINGLE_FILE_NAME).await;
-        told.emit(page.is_some());
+        on_done.emit(page.is_some());
         if let Some(page) = page {
             save_bytes(&package_name(&title), &zip(&scorm::package(&title, &run, page)));
         }
@@ -61,9 +61,9 @@ fn media_type(name: &str) -> &'static str {
     }
 }
 
-/// Downloads a picture with the media type `is`.
-pub fn save_picture(name: &str, bytes: &[u8], is: &str) {
-    let _ = try_save(name, &Uint8Array::from(bytes), is);
+/// Downloads a picture with the media type `mime_type`.
+pub fn save_picture(name: &str, bytes: &[u8], mime_type: &str) {
+    let _ = try_save(name, &Uint8Array::from(bytes), mime_type);
 }
 
 /// Downloads the picture on the stage as SVG, if there is one.
@@ -78,9 +78,9 @@ pub fn save_lab(name: String, files: Vec<(String, String)>) {
     spawn_local(async move {
         let mut files: Vec<(String, Vec<u8>)> =
             files.into_iter().map(|(path, text)| (path, split_encoding(&text).1.into())).collect();
-        if let Some(drawn) = picture::stage_svg() {
-            files.extend(picture::png(&drawn).await.map(|png| ("stage.png".into(), png)));
-            files.push(("stage.svg".into(), drawn.into_bytes()));
+        if let Some(svg) = picture::stage_svg() {
+            files.extend(picture::png(&svg).await.map(|png| ("stage.png".into(), png)));
+            files.push(("stage.svg".into(), svg.into_bytes()));
         }
         // Put the files in a folder, so that unpacking beside a project overwrites nothing.
         let folder = name.trim_end_matches(".zip");
@@ -94,11 +94,11 @@ pub fn save_bytes(name: &str, bytes: &[u8]) {
     let _ = try_save(name, &Uint8Array::from(bytes), "application/zip");
 }
 
-fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
-    let kind = BlobPropertyBag::new();
-    kind.set_type(is);
+fn try_save(name: &str, content: &JsValue, mime_type: &str) -> Result<(), JsValue> {
+    let blob_options = BlobPropertyBag::new();
+    blob_options.set_type(mime_type);
     // Despite its name, this constructor accepts bytes as well as text.
-    let blob = Blob::new_with_str_sequence_and_options(&Array::of1(content), &kind)?;
+    let blob = Blob::new_with_str_sequence_and_options(&Array::of1(content), &blob_options)?;
     let url = Url::create_object_url_with_blob(&blob)?;
     let document = web_sys::window().and_then(|window| window.document());
     let anchor = document.ok_or(JsValue::NULL)?.create_element("a")?;
@@ -113,10 +113,10 @@ fn try_save(name: &str, content: &JsValue, is: &str) -> Result<(), JsValue> {
         let _ = Url::revoke_object_url(&url);
     };
     if now < start {
-        let (window, later) =
+        let (window, callback) =
             (web_sys::window().ok_or(JsValue::NULL)?, Closure::once_into_js(click));
         window.set_timeout_with_callback_and_timeout_and_arguments_0(
-            later.unchecked_ref(),
+            callback.unchecked_ref(),
             (start - now) as i32,
         )?;
     } else {

@@ -41,19 +41,19 @@ fn path_of(file: &File) -> String {
 }
 
 /// Reads dropped files and folders recursively, and sends them to `dispatch`.
-pub fn upload_dropped(held: &DataTransfer, dispatch: Callback<Message>) {
-    let items = held.items();
+pub fn upload_dropped(dropped: &DataTransfer, dispatch: Callback<Message>) {
+    let items = dropped.items();
     // Get the entries now, because the browser discards the items when the event handler returns.
     let entry = |nth| items.get(nth)?.webkit_get_as_entry().ok()?;
     let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
     if entries.is_empty() {
-        return upload_chosen(held.files(), dispatch);
+        return upload_chosen(dropped.files(), dispatch);
     }
     spawn_local(async move {
         let mut batch = new_batch();
-        let mut rest = VecDeque::from(entries);
+        let mut queue = VecDeque::from(entries);
         // Traverse breadth first with a queue, so that depth is no problem and top-level files are read first.
-        while let Some(entry) = rest.pop_front().filter(|_| !batch.is_full()) {
+        while let Some(entry) = queue.pop_front().filter(|_| !batch.is_full()) {
             let path = entry.full_path();
             let path = path.trim_start_matches('/');
             if is_ignored(path) {
@@ -62,7 +62,7 @@ pub fn upload_dropped(held: &DataTransfer, dispatch: Callback<Message>) {
             // Chromium does not expose these classes by name, so `instanceof` checks fail and the casts are unchecked.
             if entry.is_directory() {
                 match children(entry.unchecked_ref()).await {
-                    Ok(children) => rest.extend(children),
+                    Ok(children) => queue.extend(children),
                     Err(_) => batch.reject(path, UploadError::Unreadable),
                 }
             } else {
@@ -82,18 +82,18 @@ pub fn upload_dropped(held: &DataTransfer, dispatch: Callback<Message>) {
 /// The entries of a folder; the browser returns some at a time.
 async fn children(folder: &FileSystemDirectoryEntry) -> Result<Vec<FileSystemEntry>, JsValue> {
     let reader = folder.create_reader();
-    let mut all = Vec::new();
+    let mut entries = Vec::new();
     loop {
-        let some = await_callback(|ok, fail| {
+        let chunk = await_callback(|ok, fail| {
             if let Err(error) = reader.read_entries_with_callback_and_callback(ok, fail) {
                 let _ = fail.call1(&JsValue::NULL, &error);
             }
         });
-        let some = Array::from(&some.await?);
-        if some.length() == 0 {
-            return Ok(all);
+        let chunk = Array::from(&chunk.await?);
+        if chunk.length() == 0 {
+            return Ok(entries);
         }
-        all.extend(some.iter().map(JsCast::unchecked_into::<FileSystemEntry>));
+        entries.extend(chunk.iter().map(JsCast::unchecked_into::<FileSystemEntry>));
     }
 }
 

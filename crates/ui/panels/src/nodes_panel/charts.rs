@@ -73,14 +73,14 @@ fn bar(row: &MasterRow) -> Html {
 
 fn table(
     rows: &[MasterRow],
-    (sorted, descends): (Column, bool),
+    (sort_column, is_descending): (Column, bool),
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let order = if descends { "descending" } else { "ascending" };
+    let order = if is_descending { "descending" } else { "ascending" };
     let header = |(column, label): (Column, &str)| {
         html! {
-            <th scope="col" aria-sort={(column == sorted).then_some(order)}>
+            <th scope="col" aria-sort={(column == sort_column).then_some(order)}>
                 <button onclick={dispatch.reform(move |_| Message::Nodes(NodesMessage::Sort(column)))}>{ word(lang, label) }</button>
             </th>
         }

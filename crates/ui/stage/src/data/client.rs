@@ -25,9 +25,9 @@ pub(super) fn streams(client: &ClientDrawing) -> Html {
 }
 
 pub(super) fn hops(client: &ClientDrawing) -> Html {
-    let arrived =
+    let arrived_count =
         client.hops.len() - usize::from(client.hop_animation.is_some()).min(client.hops.len());
-    let (done, ahead) = client.hops.split_at(arrived);
+    let (done, ahead) = client.hops.split_at(arrived_count);
     html! {
         <>
             <>{ for done.iter().flat_map(|it| &it.arrows).map(shape) }</>
@@ -42,15 +42,15 @@ pub(super) fn hops(client: &ClientDrawing) -> Html {
 
 /// The style sheet moves a group by one unit. The transforms around it make that unit the hop's path, and those inside
 /// undo them for the label.
-fn hop_animation(travel: &HopAnimation, index: usize, (from, to): (Point, Point)) -> Html {
+fn hop_animation(animation: &HopAnimation, index: usize, (from, to): (Point, Point)) -> Html {
     let (length, degrees) =
         (from.distance(to).max(1.0), (to.y - from.y).atan2(to.x - from.x).to_degrees());
     let class =
-        classes!("hop-travel", travel.is_slow.then_some("slow"), travel.is_fast.then_some("fast"));
+        classes!("hop-travel", animation.is_slow.then_some("slow"), animation.is_fast.then_some("fast"));
     html! {
-        <g key={format!("{:?} {index}", travel.id)} transform={format!("{} rotate({degrees:.1}) scale({length:.1})", from.translate())}>
+        <g key={format!("{:?} {index}", animation.id)} transform={format!("{} rotate({degrees:.1}) scale({length:.1})", from.translate())}>
             <g {class}>
-                <g transform={format!("scale({:.6}) rotate({:.1})", 1.0 / length, -degrees)}>{ for travel.shapes.iter().map(shape) }</g>
+                <g transform={format!("scale({:.6}) rotate({:.1})", 1.0 / length, -degrees)}>{ for animation.shapes.iter().map(shape) }</g>
             </g>
         </g>
     }

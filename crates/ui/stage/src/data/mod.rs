@@ -164,6 +164,7 @@ fn pin_button(
     }
 }
 
+/// A key handler that sends `message` on Enter or Space.
 fn on_activate<M: Clone + 'static>(send: &Callback<M>, message: M) -> Callback<KeyboardEvent> {
     let send = send.clone();
     Callback::from(move |event: KeyboardEvent| {

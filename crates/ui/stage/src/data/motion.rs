@@ -36,6 +36,7 @@ pub(super) fn KeyMotion(KeyMotionProps { data }: &KeyMotionProps) -> Html {
     non_empty((*playing).clone().filter(|_| !is_resized).unwrap_or_default())
 }
 
+/// The animation of the keys that arrived or moved between two states of the ring; `None` if none did.
 fn changes((before, now): (&DataRing, &DataRing)) -> Option<Html> {
     let mut arrivals: Vec<(&'static str, String)> = Vec::new();
     for column in now.grown_columns(before) {

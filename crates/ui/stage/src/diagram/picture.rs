@@ -87,25 +87,25 @@ fn hatch() -> Html {
 /// The diagram for an exported picture, centred in `room` and reduced if it is larger. Of one that scrolls, it is the
 /// header and the end.
 pub(crate) fn exported(diagram: &Diagram, room: (f64, f64)) -> Html {
-    let (width, whole) = (diagram.size.0.max(1.0), diagram.size.1.max(1.0));
-    let height = if diagram.header.is_some() { whole.min(room.1) } else { whole };
+    let (width, full_height) = (diagram.size.0.max(1.0), diagram.size.1.max(1.0));
+    let height = if diagram.header.is_some() { full_height.min(room.1) } else { full_height };
     let scale = (room.0 / width).min(room.1 / height).min(1.0);
     let (x, y) = ((room.0 - width * scale) / 2.0, (room.1 - height * scale) / 2.0);
-    let (pinned, others): (Vec<&Target>, _) =
+    let (header_targets, others): (Vec<&Target>, _) =
         diagram.targets.iter().partition(|it| diagram.header.is_some() && it.node.is_some());
     let group = |it: &&Target| html! { <g class={it.class.clone()}>{ for it.shapes.iter().map(shape) }</g> };
     html! {
         <svg>
             <g class={classes!("diagram", diagram.steps().map(|_| "requests"))} transform={format!("translate({x:.1} {y:.1}) scale({scale:.3})")}>
                 { hatch() }
-                <svg width={format!("{width:.0}")} height={format!("{height:.0}")} viewBox={format!("0 {:.0} {width:.0} {height:.0}", whole - height)}>
+                <svg width={format!("{width:.0}")} height={format!("{height:.0}")} viewBox={format!("0 {:.0} {width:.0} {height:.0}", full_height - height)}>
                     <>{ for diagram.shapes.iter().map(shape) }</>
                     { for others.iter().map(group) }
                 </svg>
                 if let Some((height, shapes)) = &diagram.header {
                     <rect class="paper" width={format!("{width:.0}")} height={height.to_string()} />
                     <>{ for shapes.iter().map(shape) }</>
-                    { for pinned.iter().map(group) }
+                    { for header_targets.iter().map(group) }
                 }
             </g>
         </svg>
@@ -172,28 +172,28 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, dispatch: &Callback<Message>) -> D
     let (svg, width) = (svg.clone(), diagram.size.0.round());
     let point =
         move |event: &PointerEvent| point_on(&svg, width, event.client_x(), event.client_y());
-    let (state, at, flag) = (drag.clone(), point.clone(), has_dragged.clone());
+    let (state, point_of, dragged_flag) = (drag.clone(), point.clone(), has_dragged.clone());
     let start = Callback::from(move |(node, event): (usize, PointerEvent)| {
         if let Some(element) = event.target_dyn_into::<Element>().filter(|_| event.button() == 0) {
             // Without the capture a drag ends at the picture's edge.
             let _ = element.set_pointer_capture(event.pointer_id());
-            flag.replace(false);
-            state.set(Some(Drag { node, from: at(&event), to: None }));
+            dragged_flag.replace(false);
+            state.set(Some(Drag { node, from: point_of(&event), to: None }));
         }
     });
-    let (state, at) = (drag.clone(), point.clone());
+    let (state, point_of) = (drag.clone(), point.clone());
     let on_move = Callback::from(move |event: PointerEvent| {
         let Some(drag) = *state else { return };
         let to =
-            Some(at(&event)).filter(|to| drag.to.is_some() || MIN_DRAG < to.distance(drag.from));
+            Some(point_of(&event)).filter(|to| drag.to.is_some() || MIN_DRAG < to.distance(drag.from));
         state.set(Some(Drag { to, ..drag }));
     });
-    let (state, flag, zones) = (drag.clone(), has_dragged.clone(), diagram.drop_zones.clone());
+    let (state, dragged_flag, zones) = (drag.clone(), has_dragged.clone(), diagram.drop_zones.clone());
     let end = filter_messages(dispatch, move |event: Option<PointerEvent>| {
         let drag = *state;
         state.set(None);
         let (drag, x) = (drag.filter(|drag| drag.to.is_some())?, point(&event?).x);
-        flag.replace(true);
+        dragged_flag.replace(true);
         let zone = |x: f64| zones.iter().find(|(left, right, _)| (*left..*right).contains(&x));
         let (.., host) = zone(x).filter(|to| Some(*to) != zone(drag.from.x))?;
         Some(Message::Host(HostMessage::Move(drag.node, *host)))

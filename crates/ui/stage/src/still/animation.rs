@@ -23,61 +23,62 @@ struct AnimatedElement {
 /// Returns the markup of all elements and the CSS rules that animate them. With reduced motion, the last frame is
 /// shown.
 pub(super) fn animate(frames: &[Frame]) -> (String, String) {
-    let (mut drawn, mut rules) = (String::new(), String::new());
+    let (mut markup, mut rules) = (String::new(), String::new());
     let mut patterns: Vec<BTreeSet<usize>> = Vec::new();
-    for AnimatedElement { item, frames: seen } in merged(frames) {
-        if seen.len() == frames.len() {
-            item.write(&mut drawn);
+    for AnimatedElement { item, frames: visible_in } in merged(frames) {
+        if visible_in.len() == frames.len() {
+            item.write(&mut markup);
             continue;
         }
-        let pattern = patterns.iter().position(|known| *known == seen).unwrap_or_else(|| {
-            rules += &rule(patterns.len(), &seen, frames);
-            patterns.push(seen);
+        let pattern = patterns.iter().position(|known| *known == visible_in).unwrap_or_else(|| {
+            rules += &rule(patterns.len(), &visible_in, frames);
+            patterns.push(visible_in);
             patterns.len() - 1
         });
         // Writing to a string cannot fail.
-        let _ = write!(drawn, "<g class=\"f{pattern}\">");
-        item.write(&mut drawn);
-        drawn += "</g>";
+        let _ = write!(markup, "<g class=\"f{pattern}\">");
+        item.write(&mut markup);
+        markup += "</g>";
     }
     if !patterns.is_empty() {
         rules += "@media (prefers-reduced-motion:reduce){*{animation:none!important}}\n";
     }
-    (drawn, rules)
+    (markup, rules)
 }
 
 /// Merges the frames into one list, in which an element shared by several frames appears once.
 fn merged(frames: &[Frame]) -> Vec<AnimatedElement> {
-    let mut all: Vec<AnimatedElement> = Vec::new();
+    let mut elements: Vec<AnimatedElement> = Vec::new();
     for (nth, frame) in frames.iter().enumerate() {
         let mut from = 0;
         for item in &frame.items {
-            let known = all[from..].iter().position(|seen| seen.item == *item);
-            let at = known.map_or(from, |place| from + place);
-            if known.is_none() {
-                all.insert(at, AnimatedElement { item: item.clone(), frames: BTreeSet::new() });
+            let match_offset = elements[from..].iter().position(|element| element.item == *item);
+            let at = match_offset.map_or(from, |offset| from + offset);
+            if match_offset.is_none() {
+                elements.insert(at, AnimatedElement { item: item.clone(), frames: BTreeSet::new() });
             }
-            all[at].frames.insert(nth);
+            elements[at].frames.insert(nth);
             from = at + 1;
         }
     }
-    all
+    elements
 }
 
-fn rule(pattern: usize, seen: &BTreeSet<usize>, frames: &[Frame]) -> String {
-    let whole: u64 = frames.iter().map(|frame| frame.duration_ms).sum();
-    let (mut steps, mut at, mut before) = (String::new(), 0, None);
+/// The CSS class `f{pattern}` and its keyframes, which show an element only in the given frames.
+fn rule(pattern: usize, visible_in: &BTreeSet<usize>, frames: &[Frame]) -> String {
+    let total_ms: u64 = frames.iter().map(|frame| frame.duration_ms).sum();
+    let (mut steps, mut start_ms, mut was_shown) = (String::new(), 0, None);
     for (nth, frame) in frames.iter().enumerate() {
-        let shown = seen.contains(&nth);
-        if before.replace(shown) != Some(shown) {
-            let share = 100.0 * at as f64 / whole.max(1) as f64;
-            let _ = write!(steps, "{share:.2}%{{visibility:{}}}", visibility_value(shown));
+        let shown = visible_in.contains(&nth);
+        if was_shown.replace(shown) != Some(shown) {
+            let percent = 100.0 * start_ms as f64 / total_ms.max(1) as f64;
+            let _ = write!(steps, "{percent:.2}%{{visibility:{}}}", visibility_value(shown));
         }
-        at += frame.duration_ms;
+        start_ms += frame.duration_ms;
     }
-    let last = visibility_value(seen.contains(&(frames.len() - 1)));
+    let last = visibility_value(visible_in.contains(&(frames.len() - 1)));
     format!(
-        ".f{pattern}{{visibility:{last};animation:f{pattern} {whole}ms step-end infinite}}\
+        ".f{pattern}{{visibility:{last};animation:f{pattern} {total_ms}ms step-end infinite}}\
          @keyframes f{pattern}{{{steps}}}\n"
     )
 }

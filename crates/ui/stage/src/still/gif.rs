@@ -32,20 +32,20 @@ impl Gif {
         Gif { encoder, palette, nearest: BTreeMap::new(), previous_frame: Vec::new() }
     }
 
-    /// Appends an RGBA frame of [`SIZE`] that is shown for `lasts` milliseconds.
-    pub fn add(&mut self, rgba: Vec<u8>, lasts: u64) {
+    /// Appends an RGBA frame of [`SIZE`] that is shown for `duration_ms`.
+    pub fn add(&mut self, rgba: Vec<u8>, duration_ms: u64) {
         let before = std::mem::take(&mut self.previous_frame);
-        let mut old = before.as_chunks::<4>().0.iter();
-        let place = |pixel: &[u8; 4]| {
-            if old.next() == Some(pixel) {
+        let mut old_pixels = before.as_chunks::<4>().0.iter();
+        let index_of = |pixel: &[u8; 4]| {
+            if old_pixels.next() == Some(pixel) {
                 TRANSPARENT
             } else {
                 self.palette_index([pixel[0], pixel[1], pixel[2]])
             }
         };
-        let places: Vec<u8> = rgba.as_chunks().0.iter().map(place).collect();
-        let mut frame = Frame::from_indexed_pixels(SIZE.0, SIZE.1, places, Some(TRANSPARENT));
-        (frame.delay, frame.dispose) = ((lasts / 10) as u16, DisposalMethod::Keep);
+        let indices: Vec<u8> = rgba.as_chunks().0.iter().map(index_of).collect();
+        let mut frame = Frame::from_indexed_pixels(SIZE.0, SIZE.1, indices, Some(TRANSPARENT));
+        (frame.delay, frame.dispose) = ((duration_ms / 10) as u16, DisposalMethod::Keep);
         self.encoder.write_frame(&frame).expect(IN_MEMORY);
         self.previous_frame = rgba;
     }
@@ -56,27 +56,27 @@ impl Gif {
     }
 
     fn palette_index(&mut self, colour: Rgb) -> u8 {
-        let off =
-            |own: &Rgb| (0..3).map(|c| u32::from(own[c].abs_diff(colour[c])).pow(2)).sum::<u32>();
-        let nearest = || self.palette.iter().zip(0..TRANSPARENT).min_by_key(|(own, _)| off(own));
-        *self.nearest.entry(colour).or_insert_with(|| nearest().map_or(0, |(_, place)| place))
+        let distance =
+            |entry_colour: &Rgb| (0..3).map(|c| u32::from(entry_colour[c].abs_diff(colour[c])).pow(2)).sum::<u32>();
+        let nearest = || self.palette.iter().zip(0..TRANSPARENT).min_by_key(|(entry_colour, _)| distance(entry_colour));
+        *self.nearest.entry(colour).or_insert_with(|| nearest().map_or(0, |(_, index)| index))
     }
 }
 
 fn palette(rules: &str) -> Vec<Rgb> {
-    let mut inks: Vec<Rgb> = Vec::new();
+    let mut colours: Vec<Rgb> = Vec::new();
     for hex in rules.split('#').filter_map(|rest| u32::from_str_radix(rest.get(..6)?, 16).ok()) {
-        let [_, ink @ ..] = hex.to_be_bytes();
-        if !inks.contains(&ink) {
-            inks.push(ink);
+        let [_, colour @ ..] = hex.to_be_bytes();
+        if !colours.contains(&colour) {
+            colours.push(colour);
         }
     }
-    let paper = inks.first().copied().unwrap_or_default();
-    let steps = usize::from(TRANSPARENT) / inks.len().max(1);
-    let blend = |ink: Rgb, step: usize| {
+    let background = colours.first().copied().unwrap_or_default();
+    let steps = usize::from(TRANSPARENT) / colours.len().max(1);
+    let blend = |colour: Rgb, step: usize| {
         [0, 1, 2].map(|c| {
-            ((usize::from(ink[c]) * step + usize::from(paper[c]) * (steps - step)) / steps) as u8
+            ((usize::from(colour[c]) * step + usize::from(background[c]) * (steps - step)) / steps) as u8
         })
     };
-    inks.iter().flat_map(|ink| (1..=steps).map(|step| blend(*ink, step))).collect()
+    colours.iter().flat_map(|colour| (1..=steps).map(|step| blend(*colour, step))).collect()
 }

@@ -28,49 +28,49 @@ pub(super) fn read(markup: &str) -> Vec<MarkupNode> {
 }
 
 fn items(rest: &mut &str) -> Vec<MarkupNode> {
-    let mut found = Vec::new();
+    let mut nodes = Vec::new();
     while !rest.is_empty() && !rest.starts_with("</") {
-        let text = rest.find('<').unwrap_or(rest.len());
-        if text != 0 {
-            found.push(MarkupNode::Text(rest[..text].to_owned()));
-            *rest = &rest[text..];
+        let text_len = rest.find('<').unwrap_or(rest.len());
+        if text_len != 0 {
+            nodes.push(MarkupNode::Text(rest[..text_len].to_owned()));
+            *rest = &rest[text_len..];
             continue;
         }
-        found.extend(element(rest));
+        nodes.extend(element(rest));
     }
-    found
+    nodes
 }
 
 /// Parses one element. Returns `None` if it is invisible.
 fn element(rest: &mut &str) -> Option<MarkupNode> {
-    let mut quoted = false;
+    let mut in_quotes = false;
     let end = rest.find(|letter: char| {
-        quoted ^= letter == '"';
-        letter == '>' && !quoted
+        in_quotes ^= letter == '"';
+        letter == '>' && !in_quotes
     });
     let end = end.unwrap_or(rest.len() - 1);
-    let (open, after) = (rest[1..end].to_owned(), &rest[end + 1..]);
+    let (start_tag, after) = (rest[1..end].to_owned(), &rest[end + 1..]);
     *rest = after;
-    let closed = open.ends_with('/');
-    let open = open.trim_end_matches('/');
-    let (name, mut pairs) = open.split_once(' ').unwrap_or((open, ""));
+    let is_self_closing = start_tag.ends_with('/');
+    let start_tag = start_tag.trim_end_matches('/');
+    let (name, mut pairs) = start_tag.split_once(' ').unwrap_or((start_tag, ""));
     let mut attributes = Vec::new();
     while let Some((name, value)) = pairs.split_once("=\"") {
         let (value, more) = value.split_once('"').unwrap_or((value, ""));
         let name = name.rsplit(' ').next().unwrap_or_default();
-        if !INTERACTIVE_ATTRIBUTES.iter().any(|live| name.starts_with(live)) {
+        if !INTERACTIVE_ATTRIBUTES.iter().any(|prefix| name.starts_with(prefix)) {
             attributes.push((name.to_owned(), value.to_owned()));
         }
         pairs = more;
     }
     let mut children = Vec::new();
-    if !closed {
+    if !is_self_closing {
         children = items(rest);
         *rest = rest.split_once('>').map_or("", |(_, after)| after);
     }
     let item = MarkupNode::Element { name: name.to_owned(), attributes, children };
-    let unseen = name == "title" || item.classes().any(|class| INVISIBLE_CLASSES.contains(&class));
-    (!unseen).then_some(item)
+    let is_invisible = name == "title" || item.classes().any(|class| INVISIBLE_CLASSES.contains(&class));
+    (!is_invisible).then_some(item)
 }
 
 impl MarkupNode {
@@ -84,20 +84,20 @@ impl MarkupNode {
     }
     /// Replaces a `<g>` that only groups elements with its children, recursively.
     pub(super) fn flatten_groups(self) -> Vec<MarkupNode> {
-        let holds = self.attribute("transform").is_none()
+        let only_groups = self.attribute("transform").is_none()
             && self.classes().all(|class| ["labels", "explained", "grip"].contains(&class));
         match self {
-            MarkupNode::Element { name, children, .. } if holds && name == "g" => {
+            MarkupNode::Element { name, children, .. } if only_groups && name == "g" => {
                 children.into_iter().flat_map(MarkupNode::flatten_groups).collect()
             }
             item => vec![item],
         }
     }
-    /// Calls `tell` with each class of this element and of its descendants.
-    pub(super) fn each_class<'a>(&'a self, tell: &mut impl FnMut(&'a str)) {
-        self.classes().for_each(&mut *tell);
+    /// Calls `visit` with each class of this element and of its descendants.
+    pub(super) fn each_class<'a>(&'a self, visit: &mut impl FnMut(&'a str)) {
+        self.classes().for_each(&mut *visit);
         if let MarkupNode::Element { children, .. } = self {
-            children.iter().for_each(|item| item.each_class(tell));
+            children.iter().for_each(|item| item.each_class(visit));
         }
     }
     /// Appends this node's markup to `out`.

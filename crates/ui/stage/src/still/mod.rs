@@ -1,6 +1,6 @@
 //! Turns captured frames of a run into a standalone picture: a static or animated SVG, or a GIF.
 //!
-//! The page's own components render each frame, in a browser or without one (`print`, with the feature `still`).
+//! The page's own components render each frame, in a browser or without one (`render_frames`, feature `still`).
 //! Rasterising the SVG is left to the browser or the command line.
 
 mod animation;
@@ -53,13 +53,13 @@ pub struct RenderedFrames {
 
 /// Renders the captured frames.
 #[cfg(feature = "still")]
-pub fn render_frames(reel: &PictureFrames) -> RenderedFrames {
-    let mut print = RenderedFrames::new(reel);
-    for shot in &reel.frames {
-        let renderer = yew::LocalServerRenderer::<FrameView>::with_props(props(reel, shot));
-        print.add(shot, &futures::executor::block_on(renderer.hydratable(false).render()));
+pub fn render_frames(captured: &PictureFrames) -> RenderedFrames {
+    let mut rendered = RenderedFrames::new(captured);
+    for frame in &captured.frames {
+        let renderer = yew::LocalServerRenderer::<FrameView>::with_props(props(captured, frame));
+        rendered.add(frame, &futures::executor::block_on(renderer.hydratable(false).render()));
     }
-    print
+    rendered
 }
 
 #[derive(Properties, PartialEq)]
@@ -81,40 +81,40 @@ pub(crate) fn FrameView(FrameProps { stage, packets, data, diagram, lang }: &Fra
     }
 }
 
-pub(crate) fn props(reel: &PictureFrames, shot: &PictureFrame) -> FrameProps {
+pub(crate) fn props(captured: &PictureFrames, frame: &PictureFrame) -> FrameProps {
     FrameProps {
-        stage: Shared::new(shot.stage.clone()),
-        packets: Shared::new(shot.packets.clone()),
-        data: Shared::new(shot.data.clone()),
-        diagram: shot.diagram.clone(),
-        lang: reel.options.lang,
+        stage: Shared::new(frame.stage.clone()),
+        packets: Shared::new(frame.packets.clone()),
+        data: Shared::new(frame.data.clone()),
+        diagram: frame.diagram.clone(),
+        lang: captured.options.lang,
     }
 }
 
 impl RenderedFrames {
-    pub(crate) fn new(reel: &PictureFrames) -> RenderedFrames {
+    pub(crate) fn new(captured: &PictureFrames) -> RenderedFrames {
         RenderedFrames {
             frames: Vec::new(),
-            theme: reel.options.theme,
-            has_diagram: reel.frames.iter().any(|it| it.diagram.is_some()),
-            still: reel.still.clone().map(|it| (it, reel.options.lang)),
+            theme: captured.options.theme,
+            has_diagram: captured.frames.iter().any(|it| it.diagram.is_some()),
+            still: captured.still.clone().map(|it| (it, captured.options.lang)),
         }
     }
 
     /// Appends a frame, given the markup of its stage. A frame equal to the previous one only extends its duration.
-    pub(crate) fn add(&mut self, shot: &PictureFrame, html: &str) {
+    pub(crate) fn add(&mut self, frame: &PictureFrame, html: &str) {
         // A browser writes `&nbsp;`, which SVG does not define.
         let stage = read(&html.replace("&nbsp;", "\u{a0}")).into_iter().next();
         let Some(MarkupNode::Element { children, .. }) = stage else { return };
-        let caption = if self.still.is_some() { String::new() } else { caption_markup(shot) };
+        let caption = if self.still.is_some() { String::new() } else { caption_markup(frame) };
         let items = children
             .into_iter()
             .flat_map(MarkupNode::flatten_groups)
             .chain(read(&caption))
             .collect();
         match self.frames.last_mut().filter(|last| last.items == items && self.still.is_none()) {
-            Some(last) => last.duration_ms += shot.duration_ms,
-            None => self.frames.push(Frame { items, duration_ms: shot.duration_ms }),
+            Some(last) => last.duration_ms += frame.duration_ms,
+            None => self.frames.push(Frame { items, duration_ms: frame.duration_ms }),
         }
     }
 
@@ -138,10 +138,11 @@ impl RenderedFrames {
         Gif::new(&self.rules(&self.frames))
     }
 
+    /// The CSS rules for the classes that these frames use.
     fn rules(&self, frames: &[Frame]) -> String {
         let mut classes = BTreeSet::new();
-        let all = frames.iter().flat_map(|frame| &frame.items);
-        all.for_each(|item| item.each_class(&mut |class| _ = classes.insert(class)));
+        let nodes = frames.iter().flat_map(|frame| &frame.items);
+        nodes.for_each(|item| item.each_class(&mut |class| _ = classes.insert(class)));
         match &self.still {
             None if !self.has_diagram => sheet::rules(&classes, self.theme),
             Some((still, _)) if still.has_both_themes => sheet::browser_rules(&classes, None),
@@ -150,11 +151,11 @@ impl RenderedFrames {
     }
 
     fn draw(&self, frames: &[Frame]) -> String {
-        let ((drawn, times), rules, (width, height)) = (animate(frames), self.rules(frames), SIZE);
+        let ((markup, keyframes), rules, (width, height)) = (animate(frames), self.rules(frames), SIZE);
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\">\n\
-             <style>\n{rules}.ghost,.trail{{opacity:.4;animation:none}}\n{times}</style>\n\
-             <rect class=\"paper\" width=\"100%\" height=\"100%\"/>{drawn}\n</svg>\n"
+             <style>\n{rules}.ghost,.trail{{opacity:.4;animation:none}}\n{keyframes}</style>\n\
+             <rect class=\"paper\" width=\"100%\" height=\"100%\"/>{markup}\n</svg>\n"
         )
     }
 }
@@ -177,11 +178,11 @@ fn line(text: &str, y: f64, class: &str) -> String {
 fn wrap_text(text: &str) -> Vec<String> {
     /// The number of narrow characters that fit in a line of 13-pixel text.
     const MAX_COLUMNS: usize = 98;
-    let wide = |text: &str| text.chars().map(|c| if c < '\u{1100}' { 1 } else { 2 }).sum::<usize>();
+    let columns = |text: &str| text.chars().map(|c| if c < '\u{1100}' { 1 } else { 2 }).sum::<usize>();
     let mut lines = vec![String::new()];
     for word in text.split(' ') {
         let last = lines.last_mut().expect("there is one from the beginning");
-        if MAX_COLUMNS < wide(last) + 1 + wide(word) {
+        if MAX_COLUMNS < columns(last) + 1 + columns(word) {
             lines.push(word.to_owned());
         } else {
             *last += if last.is_empty() { "" } else { " " };

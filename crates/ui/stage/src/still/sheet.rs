@@ -15,19 +15,19 @@ const DIAGRAMS: [&str; 2] = [
 /// can follow the colour scheme of its page.
 pub(super) fn browser_rules(classes: &BTreeSet<&str>, theme: Option<Theme>) -> String {
     let tokens = blocks(TOKENS);
-    let of = |selector: &str| {
-        let own = tokens.iter().filter(|(own, _)| own.ends_with(selector));
-        let variables = own.flat_map(|(_, body)| body.split_inclusive(';')).map(str::trim);
+    let variables_of = |selector: &str| {
+        let matching = tokens.iter().filter(|(matching, _)| matching.ends_with(selector));
+        let variables = matching.flat_map(|(_, body)| body.split_inclusive(';')).map(str::trim);
         format!(":root{{{}}}", variables.collect::<String>())
     };
-    let of_theme = |theme: Theme| of(&format!("[data-theme={}]", theme.name()));
-    let mut out = of(":root") + &of_theme(theme.unwrap_or(Theme::Light));
+    let of_theme = |theme: Theme| variables_of(&format!("[data-theme={}]", theme.name()));
+    let mut out = variables_of(":root") + &of_theme(theme.unwrap_or(Theme::Light));
     if theme.is_none() {
         out.extend(["@media (prefers-color-scheme:dark){", &of_theme(Theme::Dark), "}"]);
     }
     out += "\n.paper{fill:var(--stage)}*{animation:none!important}\n";
     for (selectors, body) in [TOKENS, STAGE].into_iter().chain(DIAGRAMS).flat_map(blocks) {
-        if without_arguments(&selectors).split(',').any(|one| applies(one.trim(), classes)) {
+        if without_arguments(&selectors).split(',').any(|alternative| applies(alternative.trim(), classes)) {
             out.extend([&selectors, "{", body.trim(), "}\n"]);
         }
     }
@@ -70,9 +70,9 @@ pub(super) fn rules(classes: &BTreeSet<&str>, theme: Theme) -> String {
 
 /// Replaces CSS variables with the values that `tokens.css` defines under `selector`.
 fn resolve_variables(rules: &str, selector: &str) -> String {
-    let blocks = blocks(TOKENS).into_iter().filter(|(own, _)| own.ends_with(selector));
+    let blocks = blocks(TOKENS).into_iter().filter(|(selectors, _)| selectors.ends_with(selector));
     let tokens =
-        blocks.flat_map(|(_, body)| body.split(';')).filter_map(|one| one.rsplit_once(':'));
+        blocks.flat_map(|(_, body)| body.split(';')).filter_map(|declaration| declaration.rsplit_once(':'));
     tokens.fold(rules.to_owned(), |rules, (name, value)| {
         let name = name.split_whitespace().last().unwrap_or_default();
         rules.replace(&format!("var({name})"), value.trim())
@@ -90,19 +90,20 @@ fn blocks(sheet: &str) -> Vec<(String, &str)> {
             depth == 0
         });
         let Some(close) = close.map(|length| open + length) else { break };
-        let before = rest[..open].rsplit("*/").next().unwrap_or_default().trim();
-        if !before.starts_with('@') {
-            found.push((before.to_owned(), &rest[open + 1..close]));
+        let selectors = rest[..open].rsplit("*/").next().unwrap_or_default().trim();
+        if !selectors.starts_with('@') {
+            found.push((selectors.to_owned(), &rest[open + 1..close]));
         }
         rest = &rest[close + 1..];
     }
     found
 }
 
+/// Whether all of a selector's classes are in `classes`. False if it contains `:`, `[` or `*`.
 fn applies(selector: &str, classes: &BTreeSet<&str>) -> bool {
-    let ends = |letter: char| !letter.is_alphanumeric() && letter != '-';
-    let named = |part: &str| part.split(ends).next().is_some_and(|class| classes.contains(class));
-    !selector.contains([':', '[', '*']) && selector.split('.').skip(1).all(named)
+    let ends_name = |letter: char| !letter.is_alphanumeric() && letter != '-';
+    let is_used = |part: &str| part.split(ends_name).next().is_some_and(|class| classes.contains(class));
+    !selector.contains([':', '[', '*']) && selector.split('.').skip(1).all(is_used)
 }
 
 #[cfg(test)]

@@ -33,10 +33,10 @@ impl Pens {
         Pens { context, cache: Vec::new(), current: None }
     }
 
-    /// Draws a path in the style of an element with these classes, with its opacity multiplied by `strength`.
-    pub(super) fn draw(&mut self, look: PenClasses, path: &Path2d, strength: f64) {
-        let nth = self.cache.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
-            self.cache.push((look, computed_pen(look)));
+    /// Draws a path in the style of an element with these classes, with its opacity multiplied by `opacity_factor`.
+    pub(super) fn draw(&mut self, classes: PenClasses, path: &Path2d, opacity_factor: f64) {
+        let nth = self.cache.iter().position(|(cached, _)| *cached == classes).unwrap_or_else(|| {
+            self.cache.push((classes, computed_pen(classes)));
             self.cache.len() - 1
         });
         let Some(pen) = &self.cache[nth].1 else { return };
@@ -49,7 +49,7 @@ impl Pens {
             let _ = context.set_line_dash(&pen.dashes);
             pen.fill.iter().for_each(|fill| context.set_fill_style_str(fill));
         }
-        context.set_global_alpha(pen.opacity * strength);
+        context.set_global_alpha(pen.opacity * opacity_factor);
         if pen.fill.is_some() {
             context.fill_with_path_2d(path);
         }
@@ -58,29 +58,29 @@ impl Pens {
 }
 
 /// Reads the computed style of a temporary element with these classes.
-fn computed_pen((around, class): PenClasses) -> Option<Pen> {
+fn computed_pen((group_class, class): PenClasses) -> Option<Pen> {
     let window = web_sys::window()?;
     let document = window.document()?;
     let make = |name, class| {
         let element = document.create_element_ns(Some(SVG), name).ok()?;
         element.set_attribute("class", class).ok().map(|()| element)
     };
-    let (group, path) = (make("svg", around)?, make("path", class)?);
+    let (group, path) = (make("svg", group_class)?, make("path", class)?);
     group.set_id("pen");
     group.append_child(&path).ok()?;
     document.body()?.append_child(&group).ok()?;
     let style = window.get_computed_style(&path).ok().flatten();
-    let of =
+    let property =
         |name| style.as_ref().and_then(|it| it.get_property_value(name).ok()).unwrap_or_default();
-    let dashes = of("stroke-dasharray");
+    let dashes = property("stroke-dasharray");
     let dashes = dashes.split(',').map(js_sys::parse_float).filter(|dash| dash.is_finite());
     let pen = Pen {
-        fill: Some(of("fill")).filter(|fill| fill != "none"),
-        stroke: of("stroke"),
-        width: js_sys::parse_float(&of("stroke-width")),
+        fill: Some(property("fill")).filter(|fill| fill != "none"),
+        stroke: property("stroke"),
+        width: js_sys::parse_float(&property("stroke-width")),
         dashes: dashes.map(JsValue::from).collect(),
-        cap: of("stroke-linecap"),
-        opacity: js_sys::parse_float(&of("opacity")),
+        cap: property("stroke-linecap"),
+        opacity: js_sys::parse_float(&property("opacity")),
     };
     group.remove();
     Some(pen).filter(|pen| 0.0 < pen.opacity)

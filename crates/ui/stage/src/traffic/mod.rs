@@ -78,10 +78,10 @@ impl Painter {
         let zoom = if outline.is_presenting { 1.5 } else { 1.0 };
         let Some(window) = web_sys::window() else { return };
         let scale = (window.device_pixel_ratio() * zoom).min(2.0);
-        let fit = (stage.width, stage.height, scale, outline.theme);
-        if self.surface.as_ref().is_none_or(|surface| surface.settings != fit) {
+        let canvas_settings = (stage.width, stage.height, scale, outline.theme);
+        if self.surface.as_ref().is_none_or(|surface| surface.settings != canvas_settings) {
             let Some(canvas) = canvas.cast() else { return };
-            (self.surface, self.trails) = (Canvas::new(&canvas, fit), Vec::new());
+            (self.surface, self.trails) = (Canvas::new(&canvas, canvas_settings), Vec::new());
         }
         let trails = traffic.arrived.iter().map(|ghost| self.trail(ghost, now));
         let Some(trails) = trails.collect::<Option<_>>() else { return };
@@ -124,14 +124,14 @@ impl Canvas {
             self.pens.draw(("", ghost.trail_class), &trail.path, fade_opacity(ghost, trail, now));
         }
         for flight in &traffic.flights {
-            let quiet = flight.glyph.is_routine();
-            let ahead = if quiet { "ch ahead quiet" } else { "ch ahead live" };
-            let behind = if quiet { "ch quiet" } else { "ch live" };
-            if let (Some(to_come), Some(passed)) =
+            let is_routine = flight.glyph.is_routine();
+            let ahead_class = if is_routine { "ch ahead quiet" } else { "ch ahead live" };
+            let behind_class = if is_routine { "ch quiet" } else { "ch live" };
+            if let (Some(ahead_path), Some(behind_path)) =
                 (path(&flight.path_ahead), path(&flight.path_behind))
             {
-                self.pens.draw(("", ahead), &to_come, 1.0);
-                self.pens.draw(("", behind), &passed, 1.0);
+                self.pens.draw(("", ahead_class), &ahead_path, 1.0);
+                self.pens.draw(("", behind_class), &behind_path, 1.0);
             }
         }
     }
@@ -155,11 +155,11 @@ impl Canvas {
     fn glyphs(&mut self, traffic: &Traffic, trails: &[Trail], now: u64) {
         for (ghost, trail) in traffic.arrived.iter().zip(trails) {
             self.set_transform(ghost.at, ghost.rotation);
-            let around = if ghost.glyph.is_important() { "ghost loud" } else { "ghost" };
+            let group_class = if ghost.glyph.is_important() { "ghost loud" } else { "ghost" };
             for &(class, outline) in
                 shape(ghost.glyph).iter().chain(ghost.is_dropped.then_some(&LOST))
             {
-                self.draw_glyph((around, class), outline, fade_opacity(ghost, trail, now));
+                self.draw_glyph((group_class, class), outline, fade_opacity(ghost, trail, now));
             }
         }
         for flight in &traffic.flights {
@@ -172,17 +172,17 @@ impl Canvas {
 
     fn draw_glyph(
         &mut self,
-        look: canvas_styles::PenClasses,
+        classes: canvas_styles::PenClasses,
         outline: &'static str,
-        strength: f64,
+        opacity: f64,
     ) {
-        let known = self.shapes.iter().position(|(own, _)| *own == outline);
+        let known = self.shapes.iter().position(|(cached, _)| *cached == outline);
         let nth = known.unwrap_or(self.shapes.len());
         if known.is_none() {
             let Some(path) = path(outline) else { return };
             self.shapes.push((outline, path));
         }
-        self.pens.draw(look, &self.shapes[nth].1, strength);
+        self.pens.draw(classes, &self.shapes[nth].1, opacity);
     }
 
     fn set_transform(&self, at: Point, degrees: f64) {
@@ -201,6 +201,6 @@ fn path(outline: &str) -> Option<Path2d> {
 }
 
 fn fade_opacity(ghost: &ArrivedPacket, trail: &Trail, now: u64) -> f64 {
-    let lasts = if ghost.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
-    INITIAL_OPACITY * (1.0 - now.saturating_sub(trail.since) as f64 / lasts as f64).max(0.0)
+    let fade_us = if ghost.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
+    INITIAL_OPACITY * (1.0 - now.saturating_sub(trail.since) as f64 / fade_us as f64).max(0.0)
 }

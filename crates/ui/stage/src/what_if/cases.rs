@@ -55,7 +55,7 @@ fn row(
                     <IconView icon={Icon::Play} />{ word(lang, "what-if-watch") }
                 </button>
             }
-            if let Some(why) = row.explanation.as_ref().filter(|it| !it.is_empty()) { <p class="why-row">{ why }</p> }
+            if let Some(text) = row.explanation.as_ref().filter(|it| !it.is_empty()) { <p class="why-row">{ text }</p> }
         </li>
     }
 }

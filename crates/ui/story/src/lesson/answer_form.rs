@@ -33,7 +33,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
     let (question, status) = (format!("question-{index}"), format!("verdict-{index}"));
     let submitted = use_state(|| None::<String>);
     let is_unchecked = !answer.is_empty() && answer.trim() != field.answer && *draft != *submitted;
-    let unchecked = match (*is_hosted, field.student.is_empty()) {
+    let unchecked_id = match (*is_hosted, field.student.is_empty()) {
         (true, _) => "typed-unchecked-hosted",
         (false, false) => "typed-unchecked-assigned",
         (false, true) => "typed-unchecked",
@@ -44,10 +44,10 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
     use_effect_with(verdict, |verdict| {
         verdict.iter().for_each(|(id, _)| browser::scroll_to(id, false))
     });
-    let sent = answer.clone();
+    let sent_answer = answer.clone();
     let onsubmit = dispatch.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        submitted.set(Some(sent.clone()));
+        submitted.set(Some(sent_answer.clone()));
         msg.clone()
     });
     let oninput = dispatch.reform(move |event: InputEvent| {
@@ -76,7 +76,7 @@ pub(super) fn AnswerForm(props: &AnswerFormProps) -> Html {
                 </div>
             }
             <button class="btn" aria-disabled={(!field.is_open).then_some("true")} aria-describedby={status.clone()}>{ word(*lang, "typed-check") }</button>
-            <p id={status} role="status">if field.is_right { <IconView icon={Icon::Check} /> }{ &field.status }if is_unchecked { { " " }{ word(*lang, unchecked) } }</p>
+            <p id={status} role="status">if field.is_right { <IconView icon={Icon::Check} /> }{ &field.status }if is_unchecked { { " " }{ word(*lang, unchecked_id) } }</p>
         </form>
     }
 }

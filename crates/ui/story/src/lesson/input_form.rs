@@ -18,11 +18,11 @@ pub(super) struct InputFormProps {
 #[component]
 pub(super) fn InputForm(props: &InputFormProps) -> Html {
     let send = use_dispatch().reform(Message::LessonInput);
-    let part = &*props.view;
-    let (result, shown) =
-        (use_node_ref(), part.clone().map(|it| (it.errors, it.note, it.exchanges)));
-    use_effect_with((result.clone(), shown), |(result, _)| reveal(result));
-    let Some(view) = part else { return Html::from("") };
+    let form = &*props.view;
+    let (result, result_content) =
+        (use_node_ref(), form.clone().map(|it| (it.errors, it.note, it.exchanges)));
+    use_effect_with((result.clone(), result_content), |(result, _)| reveal(result));
+    let Some(view) = form else { return Html::from("") };
     html! {
         <div class="input-form" id="lesson-input" role="group" aria-labelledby="lesson-title">
             <div class="input-rows">{ for view.rows.iter().map(|it| row(it, &send)) }</div>
@@ -51,9 +51,9 @@ fn reveal(result: &NodeRef) {
     {
         return;
     }
-    let hidden =
+    let hidden_px =
         result.get_bounding_client_rect().bottom() - column.get_bounding_client_rect().bottom();
-    column.scroll_by_with_x_and_y(0.0, hidden.max(0.0));
+    column.scroll_by_with_x_and_y(0.0, hidden_px.max(0.0));
 }
 
 /// Enter in a field clicks the row's first button. Safari focuses a pressed button only if it has a tabindex.
@@ -110,8 +110,8 @@ fn field(field: &FieldView, send: &Callback<LessonInputMessage>) -> Html {
     }
 }
 
-fn status(field: &FieldView, is_named: bool) -> Html {
-    let name = if is_named { format!("{} · ", field.label) } else { String::new() };
+fn status(field: &FieldView, shows_label: bool) -> Html {
+    let name = if shows_label { format!("{} · ", field.label) } else { String::new() };
     html! {
         <div id={format!("status-of-{}", field.name)}>
             if let Some(error) = &field.error {

@@ -29,14 +29,14 @@ pub(super) fn score(view: &ScoreView, lang: Lang) -> Html {
 
 fn meter(view: &ScoreView) -> Html {
     let value = view.value.unwrap_or(0);
-    let end = view.budget.unwrap_or(view.par.saturating_add(view.par / 2 + 2)).max(value).max(1);
-    let x = |amount: f64| format!("{:.1}%", 100.0 * amount / end as f64);
+    let scale_max = view.budget.unwrap_or(view.par.saturating_add(view.par / 2 + 2)).max(value).max(1);
+    let x = |amount: f64| format!("{:.1}%", 100.0 * amount / scale_max as f64);
     let dot = |nth: u64| html! { <circle class={(nth < value).then_some("used")} cx={x(nth as f64 + 0.5)} cy="11" r="6" /> };
-    let width = if end <= MAX_DOTS { end * 18 } else { 160 };
+    let width = if scale_max <= MAX_DOTS { scale_max * 18 } else { 160 };
     html! {
         <svg aria-hidden="true" width={width.to_string()} height="22">
-            if end <= MAX_DOTS {
-                { for (0..end).map(dot) }
+            if scale_max <= MAX_DOTS {
+                { for (0..scale_max).map(dot) }
             } else {
                 <rect y="6" width="100%" height="10" rx="3" /><rect class="used" y="6" width={x(value as f64)} height="10" rx="3" />
             }

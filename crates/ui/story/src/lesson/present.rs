@@ -123,11 +123,11 @@ fn count(
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let hands = view.choices[index].counts[column];
+    let votes = view.choices[index].counts[column];
     if view.open_column != Some(column) {
-        let most =
-            view.choices.iter().flat_map(|it| &it.counts).fold(1, |most: u32, it| most.max(*it));
-        return html! { <td class="votes">{ hands }<meter max={most.to_string()} value={hands.to_string()} aria-hidden="true" /></td> };
+        let max_votes =
+            view.choices.iter().flat_map(|it| &it.counts).fold(1, |max_votes: u32, it| max_votes.max(*it));
+        return html! { <td class="votes">{ votes }<meter max={max_votes.to_string()} value={votes.to_string()} aria-hidden="true" /></td> };
     }
     // Send the count on every input event, because the next key may come from the remote control.
     let oninput = dispatch.reform(move |event: InputEvent| {
@@ -138,7 +138,7 @@ fn count(
     });
     let label =
         text(lang, "present-hands", &[("choice", view.choices[index].text.to_text().into())]);
-    let value = if hands == 0 { String::new() } else { hands.to_string() };
+    let value = if votes == 0 { String::new() } else { votes.to_string() };
     html! { <td class="votes"><input type="number" min="0" max="999" inputmode="numeric" {value} aria-label={label} {oninput} /></td> }
 }
 

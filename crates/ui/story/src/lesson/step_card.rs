@@ -67,32 +67,32 @@ pub fn StepCard(props: &StepCardProps) -> Html {
     use_scroll_to_mistake(play.mistake.is_some());
     // The follow-up question takes the place of the finished task.
     let shows_task = follow_up.is_none() || part.body == TaskView::Read;
-    let pieces = |all: &[BlockView]| -> Html {
-        all.iter().map(|it| block_view(it, *lang, &dispatch)).collect()
+    let render_blocks = |blocks: &[BlockView]| -> Html {
+        blocks.iter().map(|it| block_view(it, *lang, &dispatch)).collect()
     };
     let before = if shows_task { &part.before[..] } else { &[] };
     let shows_task = shows_task && matches!(presented, None | Some(SlideContent::Task));
     let is_pinned = |it: &&BlockView| play.pins_task && matches!(it, BlockView::Text(_));
     let (pinned, before) = before.split_at(before.iter().take_while(is_pinned).count());
     // Stores the title of the step whose details are open, so that the next step starts with them closed.
-    let opened = use_state(|| None);
+    let details_open_for = use_state(|| None);
     let summary = play.summary.as_ref();
     let has_details = summary.is_some_and(|it| !it.details.is_empty()) && presented.is_none();
-    let shows_details = has_details && opened.as_ref() == Some(&part.title);
-    let link = has_details.then(|| details_toggle(&opened, shows_details, props));
+    let shows_details = has_details && details_open_for.as_ref() == Some(&part.title);
+    let link = has_details.then(|| details_toggle(&details_open_for, shows_details, props));
     html! {
         <section class={classes!("class", summary.map(|_| "has-rule"), shows_details.then_some("shows-details"))} aria-labelledby="lesson-title">
             { heading(props, screen, &play, link.unwrap_or_else(|| props.details_link.clone())) }
             if let Some(summary) = summary.filter(|_| shows_details) { { play::details(summary, &props.run_link, *lang) } }
             if play.pins_task {
                 <div class="task-brief" tabindex="0" role="group" aria-labelledby="lesson-title">
-                    <div class="before">{ pieces(pinned) }</div>
+                    <div class="before">{ render_blocks(pinned) }</div>
                     { for play.score.iter().filter(|it| it.result.is_empty()).map(|it| play::score(it, *lang)) }
                 </div>
             }
             <div class="lesson-body">
                 <div class="lesson-text" tabindex="0" role="group" aria-labelledby="lesson-title" aria-live={presented.as_ref().filter(|it| **it != SlideContent::Task).map(|_| "polite")}>
-                    if !before.is_empty() { <div class="before">{ pieces(before) }</div> }
+                    if !before.is_empty() { <div class="before">{ render_blocks(before) }</div> }
                     if !part.warnings.is_empty() {
                         <div class="work-warnings" id="work-warnings" role="alert">{ for part.warnings.iter().map(|text| html! { <p>{ text }</p> }) }</div>
                     }
@@ -100,7 +100,7 @@ pub fn StepCard(props: &StepCardProps) -> Html {
                     { play::mistake(&play, *lang) }
                     if let Some(SlideContent::Vote(vote)) = &presented { { present::view(vote, &part.body, *lang, &dispatch) } }
                     <ChallengeLinks challenges={&props.challenges} />
-                    <div class="after" id="after">{ pieces(&part.after) }</div>
+                    <div class="after" id="after">{ render_blocks(&part.after) }</div>
                     if let Some(summary) = summary { { play::rule(summary, *lang) }{ play::commands(&play.commands, true, *lang) } }
                     if shows_task {
                         <input_form::InputForm view={&props.input} />
@@ -124,11 +124,11 @@ pub fn StepCard(props: &StepCardProps) -> Html {
 }
 
 fn details_toggle(
-    opened: &UseStateHandle<Option<String>>,
+    details_open_for: &UseStateHandle<Option<String>>,
     is_open: bool,
     props: &StepCardProps,
 ) -> Html {
-    let (setter, next) = (opened.setter(), (!is_open).then(|| props.part.title.clone()));
+    let (setter, next) = (details_open_for.setter(), (!is_open).then(|| props.part.title.clone()));
     html! {
         <button class="link to-details" aria-expanded={is_open.to_string()} onclick={move |_| setter.set(next.clone())}>
             { word(props.lang, if is_open { "card-back" } else { "deeds-details" }) }
@@ -190,7 +190,7 @@ fn follow_up(
     })
 }
 
-fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsView) -> Html {
+fn task(props: &StepCardProps, screen: &LessonScreenView, controls: &LessonControlsView) -> Html {
     let StepCardProps { part, .. } = props;
     let lang = props.lang;
     let answers = screen.prediction.iter().map(|it| question::answered(it, lang));
@@ -204,11 +204,11 @@ fn task(props: &StepCardProps, screen: &LessonScreenView, play: &LessonControlsV
                     cause={cause.clone()} {lang} />
             }
         }
-        TaskView::Exercise { solved: true, .. } => play::result(play.score.as_ref(), lang),
+        TaskView::Exercise { solved: true, .. } => play::result(controls.score.as_ref(), lang),
         TaskView::Exercise { goals, rules, .. } => html! {
             <>
-                if let Some(score) = play.score.as_ref().filter(|_| !play.pins_task) { { play::score(score, lang) } }
-                { checks(goals, if play.pins_task { &[] } else { rules }, Some("checks"), lang) }
+                if let Some(score) = controls.score.as_ref().filter(|_| !controls.pins_task) { { play::score(score, lang) } }
+                { checks(goals, if controls.pins_task { &[] } else { rules }, Some("checks"), lang) }
                 { answer_forms(props, screen) }
             </>
         },
@@ -296,18 +296,18 @@ fn check(check: &CheckView, is_goal: bool, position: Option<String>) -> Html {
 }
 
 fn hint(hint: &Hint, next: Option<&Hint>, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    let Some(pieces) = &hint.content else { return html! {} };
+    let Some(blocks) = &hint.content else { return html! {} };
     let is_last = next.is_none_or(|next| next.content.is_none());
     html! {
         <li id={is_last.then_some("last-hint")} tabindex={is_last.then_some("-1")}>
             <b>{ &hint.title }</b>
-            { for pieces.iter().map(|piece| block_view(piece, lang, dispatch)) }
+            { for blocks.iter().map(|block| block_view(block, lang, dispatch)) }
         </li>
     }
 }
 
-fn block_view(piece: &BlockView, lang: Lang, dispatch: &Callback<Message>) -> Html {
-    match piece {
+fn block_view(block: &BlockView, lang: Lang, dispatch: &Callback<Message>) -> Html {
+    match block {
         BlockView::Text(text) => {
             html! { <p class="prose" onclick={copy_to_prompt(dispatch)}><RichText text={text.clone()} /></p> }
         }

@@ -29,18 +29,18 @@ pub(super) fn problems(tallies: &[Tally], max_downtime: Option<Millis>) -> (usiz
 }
 
 /// The value that is tried for an option, unless the present one is as strict.
-fn stricter(latency: Millis, option: &ClientOption, present: OptionValue) -> Option<OptionValue> {
+fn stricter(latency: Millis, option: &ClientOption, current: OptionValue) -> Option<OptionValue> {
     let duration = match option.kind {
         OptionKind::CommandTimeout | OptionKind::SocketTimeout | OptionKind::ConnectTimeout => {
             Millis(TIMEOUT.0 * (1 + latency.0 / 100))
         }
         OptionKind::RefreshPeriod | OptionKind::MaxMapAge => REFRESH_PERIOD,
         OptionKind::AdaptiveRefresh | OptionKind::RejectInFlight => {
-            return (present == OptionValue::Off).then_some(OptionValue::On);
+            return (current == OptionValue::Off).then_some(OptionValue::On);
         }
         _ => return None,
     };
-    present.duration().is_none_or(|it| duration < it).then_some(OptionValue::Duration(duration))
+    current.duration().is_none_or(|it| duration < it).then_some(OptionValue::Duration(duration))
 }
 
 /// The client with all stricter options, for a network with little latency.
@@ -56,18 +56,18 @@ pub fn strictest(mut client: ClientConfig) -> Option<ClientConfig> {
 
 /// The client with each combination of stricter options, and the number of its changes.
 fn candidates(cluster: &Cluster, client: &ClientConfig) -> Vec<(usize, ClientConfig)> {
-    let mut all = vec![(0, client.clone())];
+    let mut configs = vec![(0, client.clone())];
     for option in client.preset().options {
         let Some(value) = stricter(cluster.max_latency(), option, client.value(option)) else {
             continue;
         };
-        for (changes, mut config) in all.clone() {
+        for (changes, mut config) in configs.clone() {
             if config.set(option.name, &value.to_string()).is_ok() {
-                all.push((changes + 1, config));
+                configs.push((changes + 1, config));
             }
         }
     }
-    all
+    configs
 }
 
 /// The fewest changes that do best in these runs, given as seeds and cases. None if no change is better.
@@ -76,11 +76,11 @@ pub(in crate::analysis) fn best(
     runs: &[(u64, Case)],
     max_downtime: Option<Millis>,
 ) -> Option<ClientConfig> {
-    let all = candidates(cluster, cluster.client.as_ref()?);
-    let (mut variant, mut tallies) = (cluster.clone(), vec![Vec::new(); all.len()]);
+    let configs = candidates(cluster, cluster.client.as_ref()?);
+    let (mut variant, mut tallies) = (cluster.clone(), vec![Vec::new(); configs.len()]);
     for (seed, case) in runs {
         let settled = Simulation::settled(cluster, *seed);
-        for ((_, config), tallies) in all.iter().zip(&mut tallies) {
+        for ((_, config), tallies) in configs.iter().zip(&mut tallies) {
             variant.client = Some(config.clone());
             let mut tally = Tally::default();
             tally.add(*seed, trial::run(&variant, settled.clone(), case).0);
@@ -88,7 +88,7 @@ pub(in crate::analysis) fn best(
         }
     }
     let ((changes, config), _) =
-        all.into_iter().zip(tallies).min_by_key(|((changes, _), tallies)| {
+        configs.into_iter().zip(tallies).min_by_key(|((changes, _), tallies)| {
             let longest = tallies.iter().filter_map(Tally::client_downtime).max();
             (problems(tallies, max_downtime), *changes, longest)
         })?;

@@ -76,12 +76,12 @@ impl Advice {
                 let work = Work::Advise(self.samples(), self.max_downtime);
                 Some(Job { cluster: cluster.clone(), seed: self.seeds.start, index: 0, work })
             }
-            Stage::Confirming(changed) if self.started_runs < self.progress().1 => {
+            Stage::Confirming(advised_cluster) if self.started_runs < self.progress().1 => {
                 let (nth, count) = (self.started_runs, self.cases.len() as u64);
                 let (seed, index) = (self.seeds.start + nth / count, (nth % count) as usize);
                 self.started_runs += 1;
                 let work = Work::Cases(vec![self.cases[index].0.clone()]);
-                Some(Job { cluster: changed.clone(), seed, index, work })
+                Some(Job { cluster: advised_cluster.clone(), seed, index, work })
             }
             Stage::Choosing | Stage::Confirming(_) | Stage::NotFound => None,
         }
@@ -118,6 +118,7 @@ impl Advice {
         done == planned
     }
 
+    /// The numbers of finished and of planned runs that confirm the options.
     pub(super) fn progress(&self) -> (u64, u64) {
         if matches!(self.stage, Stage::NotFound) {
             return (0, 0);

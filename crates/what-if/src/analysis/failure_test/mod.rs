@@ -75,12 +75,12 @@ impl FailureTest {
     /// Simulates at most `events` events in one copy. Returns whether a case got its result.
     #[inline(never)]
     pub fn advance(&mut self, events: u32) -> bool {
-        let mut open =
+        let mut pending =
             self.results.iter_mut().zip(&mut self.seeds).filter(|(it, _)| it.1.is_none());
         let next =
-            if self.is_interleaved { open.min_by_key(|(_, it)| 0 < it.0) } else { open.next() };
+            if self.is_interleaved { pending.min_by_key(|(_, it)| 0 < it.0) } else { pending.next() };
         let Some(((failure, result), (seed, discarded))) = next else { return false };
-        let ended = match &mut self.setup {
+        let run_result = match &mut self.setup {
             None => untried_result(&self.world, Reason::AlreadyDown),
             Some(_) if failure.case.nodes.is_empty() => {
                 untried_result(&self.world, Reason::NoTarget)
@@ -88,9 +88,9 @@ impl FailureTest {
             Some(setup) => {
                 let start = || Box::new(Run::new(setup, &self.world, failure, *seed));
                 let run = self.run.get_or_insert_with(start);
-                let Some(ended) = run.advance(setup, events) else { return false };
+                let Some(run_result) = run.advance(setup, events) else { return false };
                 // Two replicas can split the vote by chance, which no design prevents.
-                let is_unlucky = matches!(ended.reason, Reason::SlowWrites { .. })
+                let is_unlucky = matches!(run_result.reason, Reason::SlowWrites { .. })
                     && failure.case.nodes.len() == 1
                     && failure.kind != FailureKind::LossWithSuccessor
                     && run.has_repeated_election(&self.world);
@@ -98,12 +98,12 @@ impl FailureTest {
                     (self.run, *seed, *discarded) = (None, *seed + 1, *discarded + 1);
                     return false;
                 }
-                ended
+                run_result
             }
         };
         (self.run, *seed) = (None, *seed + 1);
-        if !ended.passed() || *seed == SEEDS + *discarded {
-            *result = Some(ended);
+        if !run_result.passed() || *seed == SEEDS + *discarded {
+            *result = Some(run_result);
         }
         result.is_some()
     }

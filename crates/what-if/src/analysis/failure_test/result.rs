@@ -57,6 +57,7 @@ impl Reason {
         matches!(self, Reason::StaysUp | Reason::Recovers)
     }
 
+    /// The id of the verdict's text, and its arguments.
     fn message(&self) -> (&'static str, Vec<(&'static str, Arg)>) {
         let count = |count: &u32| vec![("count", u64::from(*count).into())];
         // Rounded up, so that an outage never reads as equal to the limit that it exceeds.

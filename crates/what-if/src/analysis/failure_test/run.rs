@@ -160,12 +160,12 @@ impl Run {
     }
 
     fn kill_owner(&mut self, cluster: &Cluster, slot: Slot) {
-        let (service, gone) =
+        let (availability, already_lost) =
             (self.trial.world().availability(), self.trial.impact.unavailable.clone());
-        let nodes = Vec::from_iter(service.of(slot).owner);
+        let nodes = Vec::from_iter(availability.of(slot).owner);
         self.trial.inject(cluster, &Case::new(Fault::Lose, Scope::Node, "", nodes));
-        self.trial.impact.unavailable.extend(gone);
-        self.trial.impact.masters = service.owners();
+        self.trial.impact.unavailable.extend(already_lost);
+        self.trial.impact.masters = availability.owners();
     }
 
     /// The outcome of a cluster that serves again. None if that of its writes is unknown.
@@ -177,8 +177,8 @@ impl Run {
             return Some(Reason::LostKeys(lost));
         }
         if setup.spec.keeps_writes {
-            let all = clients::lost_writes(world, &self.trial.impact.unavailable)?;
-            if let lost @ 1.. = all.saturating_sub(self.earlier_lost_writes) {
+            let total_lost = clients::lost_writes(world, &self.trial.impact.unavailable)?;
+            if let lost @ 1.. = total_lost.saturating_sub(self.earlier_lost_writes) {
                 return Some(Reason::LostWrites(lost));
             }
         }
@@ -216,10 +216,10 @@ fn start_writers(cluster: &Cluster, copy: &mut Simulation, case: &Case) -> Vec<C
             credentials: cluster.config(master.ix).map(clients::credentials).unwrap_or_default(),
         };
         writers
-            .extend(copy.apply_action(writer.start(outside), &mut ()).and_then(|done| done.client));
+            .extend(copy.apply_action(writer.start(outside), &mut ()).and_then(|applied| applied.client));
         if case.fault == Fault::Isolate && affected.contains(&master.ix) {
-            let beside = Writer { nodes: vec![master.ix], ..writer };
-            copy.apply_action(beside.start(Place::Container(master.ix)), &mut ());
+            let isolated_writer = Writer { nodes: vec![master.ix], ..writer };
+            copy.apply_action(isolated_writer.start(Place::Container(master.ix)), &mut ());
         }
     }
     writers

@@ -77,18 +77,18 @@ impl Layout {
             case.affected(cluster).into_iter().for_each(|ix| domains[index(ix)].push(domain));
         }
         let site = |host: &Host| {
-            let own = &domains[index(*host.servers.first()?)];
-            let of = |scope| own.iter().copied().find(|domain| cases[*domain].scope == scope);
+            let host_domains = &domains[index(*host.servers.first()?)];
+            let domain_of = |scope| host_domains.iter().copied().find(|domain| cases[*domain].scope == scope);
             Some(Site {
-                host: of(Scope::Host)?,
-                zone: of(Scope::Zone),
-                container: of(Scope::Container),
+                host: domain_of(Scope::Host)?,
+                zone: domain_of(Scope::Zone),
+                container: domain_of(Scope::Container),
             })
         };
         let nodes = || cluster.members.iter().map(|member| member.ix);
         let never_fails_over =
             |ix: &ContainerIx| cluster.config(*ix).is_some_and(|it| it.replica_no_failover);
-        let to_write =
+        let required_replicas =
             |it: &Config| if it.min_replicas_max_lag == 0 { 0 } else { it.min_replicas_to_write };
         Layout {
             shards: shards.0.iter().map(|it| it.iter().copied().map(index).collect()).collect(),
@@ -103,10 +103,10 @@ impl Layout {
             zones: (0..cases.len()).filter(|domain| cases[*domain].scope == Scope::Zone).collect(),
             initial: (domains.len(), cases.len()),
             domains,
-            // A write needs the replicas that the client waits for (`cluster.wait`) or that `min-replicas-to-write`
+            // A write needs the replicas that the client waits for (`wait_replicas`) or that `min-replicas-to-write`
             // demands, whichever is more.
             min_survivors: 1
-                + cluster.configs().map(to_write).fold(cluster.wait_replicas, u32::max) as usize,
+                + cluster.configs().map(required_replicas).fold(cluster.wait_replicas, u32::max) as usize,
         }
     }
 
@@ -119,14 +119,14 @@ impl Layout {
 
     fn violations(&self) -> Violations {
         let domain_count = self.own_domain(self.domains.len());
-        let mut found = Violations { fatal: vec![false; domain_count], ..Violations::default() };
+        let mut result = Violations { fatal: vec![false; domain_count], ..Violations::default() };
         let mut masters = vec![0_usize; domain_count];
         self.shards
             .iter()
             .flat_map(|shard| &self.domains[shard[0]])
             .for_each(|domain| masters[*domain] += 1);
-        let allowed = (self.shards.len() - 1) / 2;
-        found.cost = masters.iter().map(|count| count.saturating_sub(allowed)).sum();
+        let max_masters = (self.shards.len() - 1) / 2;
+        result.cost = masters.iter().map(|count| count.saturating_sub(max_masters)).sum();
         for (index, shard) in self.shards.iter().enumerate() {
             let mut is_violating = false;
             for (position, &node) in shard.iter().enumerate() {
@@ -134,15 +134,15 @@ impl Layout {
                     let is_counted =
                         shard[..position].iter().any(|it| self.domains[*it].contains(&domain));
                     let missing = if is_counted { 0 } else { self.missing(shard, domain) };
-                    let is_fatal = 0 < missing || position == 0 && allowed < masters[domain];
-                    found.cost += missing;
-                    found.fatal[domain] |= is_fatal;
+                    let is_fatal = 0 < missing || position == 0 && max_masters < masters[domain];
+                    result.cost += missing;
+                    result.fatal[domain] |= is_fatal;
                     is_violating |= is_fatal;
                 }
             }
-            found.shards.extend(is_violating.then_some(index));
+            result.shards.extend(is_violating.then_some(index));
         }
-        found
+        result
     }
 
     /// How many more nodes a shard needs outside a domain.
@@ -186,6 +186,7 @@ impl Layout {
         domains.any(|domain| self.missing(shard, *domain) < self.missing(&rest, *domain))
     }
 
+    /// Applies a move, and returns whether it was possible.
     fn apply_move(&mut self, change: Move) -> bool {
         match change {
             Move::AllowFailover(node) => self.no_failover.retain(|it| *it != node),
@@ -211,9 +212,9 @@ impl Layout {
                 self.shards[shard].push(node);
             }
             Move::Add { node, shard, site } => {
-                let own = [self.own_domain(node), site.host];
+                let base_domains = [self.own_domain(node), site.host];
                 self.domains.resize(node, Vec::new());
-                self.domains.push(own.into_iter().chain(site.zone).chain(site.container).collect());
+                self.domains.push(base_domains.into_iter().chain(site.zone).chain(site.container).collect());
                 self.shards[shard].push(node);
                 // If no existing host can take a second node, a new host cannot either.
                 if !self.sites.is_empty() && !self.sites.contains(&site) {
@@ -227,27 +228,27 @@ impl Layout {
 
     /// Short sequences of commands that change a shard.
     fn commands(&self, shard: usize) -> Vec<Vec<Move>> {
-        let own = &self.shards[shard][1..];
-        let mut all: Vec<Vec<Move>> = own.iter().map(|node| vec![Move::Promote(*node)]).collect();
+        let own_replicas = &self.shards[shard][1..];
+        let mut sequences: Vec<Vec<Move>> = own_replicas.iter().map(|node| vec![Move::Promote(*node)]).collect();
         let others = self.shards.iter().enumerate().filter(|(other, _)| *other != shard);
         let replicas = others
             .flat_map(|(other, nodes)| nodes[1..].iter().map(move |node| (Some(other), *node)));
         for (other, node) in self.spares.iter().map(|node| (None, *node)).chain(replicas) {
             let take = Move::Attach { node, shard };
-            all.extend([vec![take], vec![take, Move::Promote(node)]]);
-            for (other, &mine) in
-                other.into_iter().flat_map(|other| own.iter().map(move |mine| (other, mine)))
+            sequences.extend([vec![take], vec![take, Move::Promote(node)]]);
+            for (other, &own_replica) in
+                other.into_iter().flat_map(|other| own_replicas.iter().map(move |own_replica| (other, own_replica)))
             {
-                let give = Move::Attach { node: mine, shard: other };
-                all.extend([
+                let give = Move::Attach { node: own_replica, shard: other };
+                sequences.extend([
                     vec![take, give],
                     vec![give, take],
                     vec![take, give, Move::Promote(node)],
-                    vec![Move::Promote(node), Move::Promote(mine)],
+                    vec![Move::Promote(node), Move::Promote(own_replica)],
                 ]);
             }
         }
-        all
+        sequences
     }
 
     /// The ways to give a shard a node on an existing host, the least used host first.
@@ -278,14 +279,14 @@ impl Layout {
         candidates: fn(&Layout, usize) -> Vec<Vec<Move>>,
         max_risks: usize,
     ) -> Option<Vec<Move>> {
-        let now = self.violations();
-        let all =
-            now.shards.iter().take(MAX_SHARDS_PER_ROUND).flat_map(|shard| candidates(self, *shard));
+        let current = self.violations();
+        let sequences =
+            current.shards.iter().take(MAX_SHARDS_PER_ROUND).flat_map(|shard| candidates(self, *shard));
         let gain = |moves: Vec<Move>| {
             let (after, _) = self.after_moves(&moves).filter(|(_, risks)| *risks <= max_risks)?;
-            Some((now.cost.checked_sub(after.violations().cost)?, moves))
+            Some((current.cost.checked_sub(after.violations().cost)?, moves))
         };
-        let helpful = all.filter_map(gain).filter(|(gain, _)| 0 < *gain);
+        let helpful = sequences.filter_map(gain).filter(|(gain, _)| 0 < *gain);
         helpful.min_by_key(|(gain, moves)| (Reverse(*gain), moves.len())).map(|(_, moves)| moves)
     }
 
@@ -340,34 +341,34 @@ fn to_steps(
     let mut hosts: BTreeMap<usize, Host> = cluster.hosts.iter().cloned().enumerate().gather();
     let mut zones: BTreeMap<usize, String> =
         layout.zones.iter().map(|domain| (*domain, cases[*domain].target.clone())).gather();
-    let added = |it: &Move| if let Move::Add { node, .. } = it { Some(*node) } else { None };
-    let ix = |node: usize| {
-        let position = moves.iter().filter_map(added).position(|it| it == node);
+    let added_node = |it: &Move| if let Move::Add { node, .. } = it { Some(*node) } else { None };
+    let container_ix = |node: usize| {
+        let position = moves.iter().filter_map(added_node).position(|it| it == node);
         ContainerIx(position.map_or(node, |nth| cluster.spec.containers.len() + nth) as u16)
     };
     let (mut steps, mut nodes) = (Vec::new(), Vec::new());
     for &change in moves {
-        let master = |shard: usize| ix(layout.shards[shard][0]);
+        let master = |shard: usize| container_ix(layout.shards[shard][0]);
         match change {
-            Move::AllowFailover(node) => nodes.push(ix(node)),
+            Move::AllowFailover(node) => nodes.push(container_ix(node)),
             Move::Promote(node) => {
                 let master = master(layout.find_replica(node)?.0);
-                steps.push(Step::Failover { node: ix(node), master });
+                steps.push(Step::Failover { node: container_ix(node), master });
             }
             Move::Attach { node, shard } => {
-                steps.push(Step::Replicate { node: ix(node), master: master(shard) });
+                steps.push(Step::Replicate { node: container_ix(node), master: master(shard) });
             }
             Move::Add { node, shard, site } => {
                 let unused = (0..=zones.len())
                     .map(zone_name)
-                    .find(|it| zones.values().all(|own| own != it))?;
+                    .find(|it| zones.values().all(|used_name| used_name != it))?;
                 let zone = site.zone.map(|zone| zones.entry(zone).or_insert(unused).clone());
-                let new = new_host(cluster, &hosts.values().cloned().collect::<Vec<_>>());
+                let fresh_host = new_host(cluster, &hosts.values().cloned().collect::<Vec<_>>());
                 let host = hosts
                     .entry(site.host)
-                    .or_insert(Host { zone: zone.unwrap_or_default(), ..new });
-                steps.push(Step::Add { node: ix(node), master: master(shard), host: host.clone() });
-                host.servers.push(ix(node));
+                    .or_insert(Host { zone: zone.unwrap_or_default(), ..fresh_host });
+                steps.push(Step::Add { node: container_ix(node), master: master(shard), host: host.clone() });
+                host.servers.push(container_ix(node));
             }
         }
         if !layout.apply_move(change) {

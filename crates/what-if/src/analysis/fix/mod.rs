@@ -70,9 +70,9 @@ pub(super) fn with_replicas(
         for (master, node) in
             masters.filter(|ix| cluster.replicas(*ix).count() <= nth).zip(&mut indices)
         {
-            let own = cluster.hosts.iter().find(|host| host.servers.contains(&master)).cloned();
-            let own = own.unwrap_or_else(|| Host::new(String::new(), vec![master]));
-            let host = if has_network { new_node::new_host(cluster, &hosts) } else { own };
+            let master_host = cluster.hosts.iter().find(|host| host.servers.contains(&master)).cloned();
+            let master_host = master_host.unwrap_or_else(|| Host::new(String::new(), vec![master]));
+            let host = if has_network { new_node::new_host(cluster, &hosts) } else { master_host };
             hosts.push(host.clone());
             steps.push(Step::Add { node, master, host });
         }
@@ -92,14 +92,14 @@ fn change(
 ) -> Result<ChangedCluster, Error> {
     let plan =
         Plan::new(cluster, &copy.world, steps).ok_or_else(|| rejection("what-if-fix-no-port"))?;
-    let failed = |error| script_failure(cluster, &error);
+    let to_error = |error| script_failure(cluster, &error);
     let mut start = cluster.clone();
     if plan.needs_setup() {
-        apply::run(&plan, &plan.setup, copy).map_err(failed)?;
+        apply::run(&plan, &plan.setup, copy).map_err(to_error)?;
         start = cluster.recapture(&copy.world)?;
     }
     start.planned_hosts = plan.new_nodes.iter().map(|node| node.host.clone()).collect();
-    let script = apply::run(&plan, &plan.text, copy).map_err(failed)?;
+    let script = apply::run(&plan, &plan.text, copy).map_err(to_error)?;
     let mut changed = start.recapture(&copy.world)?;
     plan.new_nodes.iter().for_each(|node| restore_users(&mut changed, node));
     // Make the settings survive a restart, since the report says that it assumes they are in the configuration file.
@@ -115,11 +115,11 @@ fn is_user((name, _): &(String, String)) -> bool {
     name == USER
 }
 
-/// Copies the model node's ACL users to a new node. The script gives it hashed passwords, but the simulated clients
+/// Copies the template's ACL users to a new node. The script gives it hashed passwords, but the simulated clients
 /// need the plain ones.
 fn restore_users(cluster: &mut Cluster, node: &NewNode) {
-    let Some(model) = cluster.config(node.template) else { return };
-    let users = model.others.clone().into_iter().filter(is_user);
+    let Some(template_config) = cluster.config(node.template) else { return };
+    let users = template_config.others.clone().into_iter().filter(is_user);
     let Some(container) = cluster.spec.containers.get_mut(usize::from(node.ix.0)) else { return };
     let Program::Server(server) = &mut container.program else { return };
     server.config.clear_users();

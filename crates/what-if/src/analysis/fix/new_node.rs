@@ -48,9 +48,9 @@ impl NewNode {
         let mut all: Vec<NewNode> = Vec::new();
         for step in steps {
             if let Step::Add { node, master, host } = step {
-                let model =
+                let template_ix =
                     all.iter().find(|it| it.ix == *master).map_or(*master, |it| it.template);
-                all.push(NewNode::new(cluster, *node, model, host, &all)?);
+                all.push(NewNode::new(cluster, *node, template_ix, host, &all)?);
             }
         }
         Some(all)
@@ -65,21 +65,21 @@ impl NewNode {
     ) -> Option<NewNode> {
         let spec = &cluster.spec;
         let members = || host.servers.iter().copied().filter(|ix| cluster.member(*ix).is_some());
-        let (beside, is_new_host) =
+        let (neighbour, is_new_host) =
             (members().next().unwrap_or(template), members().next().is_none());
-        let (owner, is_loopback) = (network_owner(spec, beside), uses_loopback(cluster));
+        let (owner, is_loopback) = (network_owner(spec, neighbour), uses_loopback(cluster));
         let launch = match (uses_docker(cluster), is_loopback || owner.is_none()) {
             (true, _) => Launch::Container,
             (false, true) => Launch::Process,
             (false, false) => Launch::Manual,
         };
-        let bind = bound_address(cluster, beside).filter(|_| owner.is_none());
+        let bind = bound_address(cluster, neighbour).filter(|_| owner.is_none());
         let bind = bind.map(|ip| host.name.parse().ok().filter(|_| is_new_host).unwrap_or(ip));
-        let listed = |ix| listing::address(spec, ix).map(|(ip, _)| ip);
+        let listed_host = |ix| listing::address(spec, ix).map(|(ip, _)| ip);
         let ip = match launch {
             Launch::Process => Some(bind.unwrap_or(Ipv4Addr::LOCALHOST).to_string()),
-            _ => listed(beside)
-                .filter(|_| !is_new_host && members().all(|it| listed(it) == listed(beside))),
+            _ => listed_host(neighbour)
+                .filter(|_| !is_new_host && members().all(|it| listed_host(it) == listed_host(neighbour))),
         };
         // A pasted machine with several nodes is a container without a server.
         let is_machine = ip.is_some() && !spec.servers().any(|(ix, _)| Some(ix) == owner);
@@ -87,14 +87,14 @@ impl NewNode {
             Some(owner) => Some(network_of(spec, owner, is_loopback || is_machine)?),
             None => None,
         };
-        let announced = cluster.config(beside)?.announce_ip.clone();
+        let announced = cluster.config(neighbour)?.announce_ip.clone();
         let announced =
             announced.filter(|it| it.parse().is_ok_and(|ip| spec.host_addresses.contains(&ip)));
         let port = if is_loopback || owner.is_none() || announced.is_some() {
             free_port(spec, earlier, &|_| true)?
         } else if launch == Launch::Manual && !host.servers.is_empty() {
-            let is_beside = |it| host.servers.contains(&it) || ip.is_some() && listed(it) == ip;
-            free_port(spec, earlier, &is_beside)?
+            let is_on_host = |it| host.servers.contains(&it) || ip.is_some() && listed_host(it) == ip;
+            free_port(spec, earlier, &is_on_host)?
         } else {
             cluster.config(template)?.port
         };
@@ -159,15 +159,15 @@ fn network_of(spec: &Spec, owner: ContainerIx, is_shared: bool) -> Option<String
 fn free_port(
     spec: &Spec,
     earlier: &[NewNode],
-    counts: &dyn Fn(ContainerIx) -> bool,
+    is_relevant: &dyn Fn(ContainerIx) -> bool,
 ) -> Option<u16> {
-    let old = spec.servers().map(|(ix, it)| (ix, [it.config.port, it.config.bus_port()]));
-    let new = earlier.iter().map(|it| (it.ix, [it.port, it.port.saturating_add(BUS_OFFSET)]));
-    let used: Vec<[u16; 2]> = old.chain(new).filter(|it| counts(it.0)).map(|it| it.1).collect();
+    let existing = spec.servers().map(|(ix, it)| (ix, [it.config.port, it.config.bus_port()]));
+    let planned = earlier.iter().map(|it| (it.ix, [it.port, it.port.saturating_add(BUS_OFFSET)]));
+    let used: Vec<[u16; 2]> = existing.chain(planned).filter(|it| is_relevant(it.0)).map(|it| it.1).collect();
     let published = || spec.namespaces.iter().flat_map(|it| &it.published).map(|it| it.host_port);
     let is_free = |port| used.iter().flatten().copied().chain(published()).all(|it| it != port);
-    let (highest, last) = (used.iter().map(|[port, _]| *port).max()?, u16::MAX - BUS_OFFSET);
-    (highest..=last).chain(6379..=last).find(|port| is_free(*port) && is_free(port + BUS_OFFSET))
+    let (highest, max_port) = (used.iter().map(|[port, _]| *port).max()?, u16::MAX - BUS_OFFSET);
+    (highest..=max_port).chain(6379..=max_port).find(|port| is_free(*port) && is_free(port + BUS_OFFSET))
 }
 
 pub(super) fn namespace_of(spec: &Spec, ix: ContainerIx) -> Option<&Namespace> {
@@ -202,7 +202,7 @@ fn uses_loopback(cluster: &Cluster) -> bool {
 /// Whether a new host could reach the nodes. It cannot if they know each other by one machine's loopback address.
 pub(in crate::analysis) fn can_add_host(cluster: &Cluster) -> bool {
     match cluster.masters().next().and_then(|first| namespace_of(&cluster.spec, first.ix)) {
-        Some(home) if home.owner.is_some() => !home.addresses.is_empty() && !uses_loopback(cluster),
+        Some(namespace) if namespace.owner.is_some() => !namespace.addresses.is_empty() && !uses_loopback(cluster),
         // Servers that bind different loopback addresses already stand in for separate hosts.
         _ => !cluster.spec.is_host_only() && 1 < cluster.hosts.len(),
     }

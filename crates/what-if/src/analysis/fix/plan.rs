@@ -64,9 +64,9 @@ impl Plan {
     /// Makes a `Script` from the plan's `text` or `setup`, preceded by the variables that the user would export. The
     /// lines keep their numbers.
     pub(super) fn script(&self, text: &str, world: &World) -> Result<Script, ScriptError> {
-        let known = self.variables.iter().filter(|it| world.server(it.node).is_some());
+        let existing = self.variables.iter().filter(|it| world.server(it.node).is_some());
         let addresses =
-            known.map(|it| (&*it.name, world.entry_address(Place::Host, it.node).to_string()));
+            existing.map(|it| (&*it.name, world.entry_address(Place::Host, it.node).to_string()));
         let login = world.node(self.entry).map(|it| credentials(it.config())).unwrap_or_default();
         let export =
             |(name, value): (&str, String)| format!("export {name}={}; ", for_shell(&value));

@@ -51,18 +51,18 @@ impl Cluster {
     fn host_by_address(&self, world: &World, ix: ContainerIx) -> Option<Host> {
         let address =
             |ix| network_owner(world.spec(), ix).is_none().then(|| *world.local_address(ix).ip());
-        let own = address(ix).filter(|_| self.is_pasted())?;
-        let known =
-            self.hosts.iter().find(|it| it.servers.iter().any(|ix| address(*ix) == Some(own)));
-        Some(known.cloned().unwrap_or_else(|| Host::new(own.to_string(), Vec::new())))
+        let ip = address(ix).filter(|_| self.is_pasted())?;
+        let known_host =
+            self.hosts.iter().find(|it| it.servers.iter().any(|ix| address(*ix) == Some(ip)));
+        Some(known_host.cloned().unwrap_or_else(|| Host::new(ip.to_string(), Vec::new())))
     }
 
     /// The name by which the user knows a new node, which is never a simulated address. `None` if the default name will
     /// do.
     fn new_name(&self, world: &World, hosts: &[Host], ix: ContainerIx) -> Option<String> {
         let spec = world.spec();
-        let alone = hosts.iter().find(|host| host.servers == [ix]);
-        match (listing::address(spec, ix), network_owner(spec, ix), alone) {
+        let own_host = hosts.iter().find(|host| host.servers == [ix]);
+        match (listing::address(spec, ix), network_owner(spec, ix), own_host) {
             (Some((host, port)), ..) => Some(format!("{host}:{port}")),
             _ if uses_docker(self) => Some(spec.container(ix)?.service.clone()),
             (_, None, _) => self.is_pasted().then(|| world.local_address(ix).to_string()),

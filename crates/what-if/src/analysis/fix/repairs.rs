@@ -44,17 +44,17 @@ pub(super) fn steps(
         let running = peers.filter(|peer| cluster.member(*peer).is_some());
         steps.extend(running.map(|peer| Step::Meet { node, peer }));
     }
-    let open = cluster.members.iter().find(|member| 0 < member.state.open_slots);
-    steps.extend(open.map(|member| Step::CloseSlots { node: member.ix }));
+    let with_open_slots = cluster.members.iter().find(|member| 0 < member.state.open_slots);
+    steps.extend(with_open_slots.map(|member| Step::CloseSlots { node: member.ix }));
     [steps, moves].concat()
 }
 
 /// Whether a node lacks a working `masterauth`. A master needs one too, for when it becomes a replica.
 fn lacks_password(config: &Config) -> bool {
-    let [user, own, sent] = ["masteruser", "requirepass", "masterauth"]
+    let [user, requirepass, masterauth] = ["masteruser", "requirepass", "masterauth"]
         .map(|name| config.get(name).unwrap_or_default());
-    let accepts = config.users().iter().any(|it| !it.nopass && it.accepts(sent.as_bytes()));
-    user.is_empty() && own != sent && !accepts
+    let is_accepted = config.users().iter().any(|it| !it.nopass && it.accepts(masterauth.as_bytes()));
+    user.is_empty() && requirepass != masterauth && !is_accepted
 }
 
 /// The step that applies a setting to the members that lack it. If there are any, it also covers the new nodes, which

@@ -51,18 +51,18 @@ impl<'a> ScriptBuilder<'a> {
 
     fn name_containers(&mut self) {
         let (spec, world) = (&self.cluster.spec, self.world);
-        let old = self.cluster.members.iter().filter_map(|member| {
+        let existing = self.cluster.members.iter().filter_map(|member| {
             let outer = spec.container(spec.container(member.ix)?.parent.unwrap_or(member.ix))?;
             let address = world.local_address(member.ix);
             Some((member.ix, &outer.name, *address.ip(), address.port()))
         });
-        let new = self.new_nodes.iter();
-        let new =
-            new.map(|it| (it.ix, &it.container, it.bind.unwrap_or(Ipv4Addr::LOCALHOST), it.port));
-        let all: Vec<_> = old.chain(new).collect();
-        let is_bound = all.iter().any(|(.., ip, _)| *ip != Ipv4Addr::LOCALHOST);
+        let added = self.new_nodes.iter();
+        let added =
+            added.map(|it| (it.ix, &it.container, it.bind.unwrap_or(Ipv4Addr::LOCALHOST), it.port));
+        let nodes: Vec<_> = existing.chain(added).collect();
+        let is_bound = nodes.iter().any(|(.., ip, _)| *ip != Ipv4Addr::LOCALHOST);
         self.cli = if is_bound { bash::BOUND_DOCKER_CLI } else { bash::DOCKER_CLI };
-        for (ix, name, ip, port) in all {
+        for (ix, name, ip, port) in nodes {
             let word =
                 if is_bound { format!("{name}/{ip}:{port}") } else { format!("{name}:{port}") };
             self.words.insert(ix, for_shell(&word));
@@ -96,6 +96,7 @@ impl<'a> ScriptBuilder<'a> {
         self.variables.push(AddressVariable { name, node, default });
     }
 
+    /// The nodes as shell words, on continued lines of `NODES_PER_LINE` each.
     fn list(&self, nodes: &[ContainerIx]) -> String {
         let words: Vec<&str> = nodes.iter().map(|ix| self.words[ix].as_str()).collect();
         words.chunks(NODES_PER_LINE).map(|line| line.join(" ")).collect::<Vec<_>>().join(" \\\n  ")
@@ -141,28 +142,29 @@ impl<'a> ScriptBuilder<'a> {
         [bash::HEADER, self.cli, bash::COMMON, &self.read_settings(), &runs, "sleep 2\n"].concat()
     }
 
+    /// The definitions of the shell functions that these steps need.
     fn functions(&self, steps: &[Step]) -> String {
-        let any = |holds: fn(&Step) -> bool| steps.iter().any(holds);
+        let has_step = |predicate: fn(&Step) -> bool| steps.iter().any(predicate);
         let launches = |launch| self.new_nodes.iter().any(|node| node.launch == launch);
-        let replicates = any(|it| matches!(it, Step::Replicate { .. } | Step::Add { .. }));
-        let fails_over = any(|it| matches!(it, Step::Failover { .. }));
-        let meets = any(|it| matches!(it, Step::Meet { .. } | Step::Add { .. }));
+        let replicates = has_step(|it| matches!(it, Step::Replicate { .. } | Step::Add { .. }));
+        let fails_over = has_step(|it| matches!(it, Step::Failover { .. }));
+        let meets = has_step(|it| matches!(it, Step::Meet { .. } | Step::Add { .. }));
         let (meet, read_settings) = (self.meet(), self.read_settings());
-        let all = [
+        let snippets = [
             (true, self.cli),
             (true, bash::COMMON),
             (launches(Launch::Process) || launches(Launch::Container), &read_settings),
             (launches(Launch::Process), bash::START),
             (!self.new_nodes.is_empty(), bash::CHECK_NEW),
             (has_set_step(steps, Setting::AppendOnly), bash::ENABLE_AOF),
-            (meets || any(|it| matches!(it, Step::CloseSlots { .. })), bash::ADDRESS_OF),
+            (meets || has_step(|it| matches!(it, Step::CloseSlots { .. })), bash::ADDRESS_OF),
             (meets, &meet),
             (replicates || fails_over, bash::WAIT_FOR_REPLICA),
             (replicates || has_set_step(steps, Setting::AllowFailover), bash::ALLOW_FAILOVER),
             (replicates, bash::REPLICATE),
             (fails_over, bash::FAILOVER),
         ];
-        all.into_iter().filter(|(is_used, _)| *is_used).map(|(_, text)| text).collect()
+        snippets.into_iter().filter(|(is_used, _)| *is_used).map(|(_, text)| text).collect()
     }
 
     /// The script's `meet` function. `CLUSTER MEET` takes no hostname, so the function resolves one if any node
@@ -210,10 +212,10 @@ impl<'a> ScriptBuilder<'a> {
         let [docker, server] = node.options(self.cluster.is_pasted()).map(quoted);
         let profile = self.cluster.config(node.template).map(|it| it.profile()).unwrap_or_default();
         let repository = profile.image().split(':').next().unwrap_or_default();
-        let (model, product) = (&self.words[&node.template], profile.product().to_lowercase());
+        let (template_word, product) = (&self.words[&node.template], profile.product().to_lowercase());
         format!(
-            "read_settings {model}\n\
-             version=$(field {model} server {product}_version)\n\
+            "read_settings {template_word}\n\
+             version=$(field {template_word} server {product}_version)\n\
              docker run -d {docker} \\\n  \
              \"${{REDIS_IMAGE:-{repository}:$version}}\" {product}-server {server} \"${{settings[@]}}\"\n"
         )

@@ -109,8 +109,8 @@ impl Fix {
     }
 
     pub(in crate::analysis) fn progress(&self) -> (u64, u64) {
-        let (first, second) = (self.rehearsal.progress(), self.report.progress());
-        (first.0 + second.0, first.1 + second.1)
+        let (rehearsal_runs, report_runs) = (self.rehearsal.progress(), self.report.progress());
+        (rehearsal_runs.0 + report_runs.0, rehearsal_runs.1 + report_runs.1)
     }
 }
 

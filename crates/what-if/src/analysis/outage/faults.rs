@@ -34,29 +34,29 @@ struct Faults {
 impl Faults {
     fn add(&mut self, world: &World, node: ContainerIx, fault: ListedFault) {
         let nodes = vec![node];
-        let mut reports = |cause, field, self_recovery| {
+        let mut add_reported = |cause, field, self_recovery| {
             let evidence = vec![Evidence { node, statement: Statement::Reports(field) }];
             self.others.push(Finding { cause, evidence, self_recovery });
         };
         match fault {
             ListedFault::FailedSave(it) => {
-                reports(Cause::FailedSave { nodes }, it, SelfRecovery::No)
+                add_reported(Cause::FailedSave { nodes }, it, SelfRecovery::No)
             }
             ListedFault::MemoryFull(it) => {
-                reports(Cause::MemoryFull { nodes }, it, SelfRecovery::Uncertain)
+                add_reported(Cause::MemoryFull { nodes }, it, SelfRecovery::Uncertain)
             }
             ListedFault::WritesPaused(it) => {
-                reports(Cause::WritesPaused { masters: nodes }, it, SelfRecovery::Uncertain)
+                add_reported(Cause::WritesPaused { masters: nodes }, it, SelfRecovery::Uncertain)
             }
             ListedFault::WrongAddress(announced) => {
                 self.roots.push(Cause::WrongAddress { node, announced })
             }
             ListedFault::Forgotten => {
-                let follows = |ix: &ContainerIx| {
+                let is_replica = |ix: &ContainerIx| {
                     let master = initial_view(world.spec(), *ix).myself().and_then(|it| it.master);
                     master.is_some() && master == world.node_id(node)
                 };
-                let replicas = world.nodes().map(|it| it.0).filter(follows).collect();
+                let replicas = world.nodes().map(|it| it.0).filter(is_replica).collect();
                 self.roots.push(Cause::Forgotten { master: node, replicas });
             }
             ListedFault::Partitioned => self.partitioned.push(node),
@@ -110,26 +110,26 @@ pub(super) fn add(world: &World, views: &[View], diagnosis: &mut Diagnosis) {
         Cause::Forgotten { .. } => finding(cause, SelfRecovery::Uncertain),
         _ => finding(cause, SelfRecovery::No),
     });
-    let mut first = Vec::from_iter(roots);
+    let mut leading = Vec::from_iter(roots);
     if diagnosis.is_down {
         findings.extend(others)
     } else {
-        first.extend(others)
+        leading.extend(others)
     }
     diagnosis.self_recovery =
-        first.iter().map(|it| it.self_recovery).max().unwrap_or(diagnosis.self_recovery);
-    findings.splice(..0, first);
+        leading.iter().map(|it| it.self_recovery).max().unwrap_or(diagnosis.self_recovery);
+    findings.splice(..0, leading);
 }
 
 /// Adds a finding for each gap (a reason to withhold a verdict) that no other finding explains.
 pub(super) fn add_gaps(gaps: Vec<(Gap, String)>, diagnosis: &mut Diagnosis) {
-    let has = |is_wanted: fn(&Cause) -> bool| diagnosis.causes().any(is_wanted);
-    let has_outage = diagnosis.is_down || has(separates_nodes);
-    let (refuses, has_non_member) =
-        (has(refuses_writes), has(|it| matches!(it, Cause::NotMember { .. })));
+    let has_cause = |is_wanted: fn(&Cause) -> bool| diagnosis.causes().any(is_wanted);
+    let has_outage = diagnosis.is_down || has_cause(separates_nodes);
+    let (has_refusal, has_non_member) =
+        (has_cause(refuses_writes), has_cause(|it| matches!(it, Cause::NotMember { .. })));
     for (gap, detail) in gaps {
         let is_explained = match gap {
-            Gap::Refuses => has_outage || refuses,
+            Gap::Refuses => has_outage || has_refusal,
             Gap::Disagreement | Gap::NotSynced if has_non_member => true,
             _ => has_outage && CONSEQUENCES.contains(&gap),
         };
@@ -163,10 +163,10 @@ fn finding(cause: Cause, self_recovery: SelfRecovery) -> Finding {
 /// Those of the `partitioned` nodes that are suspected by the node which reaches the most masters.
 fn minority(world: &World, views: &[View], partitioned: &[ContainerIx]) -> Vec<ContainerIx> {
     let failing = Flags::FAIL.with(Flags::PFAIL);
-    let own = views.iter().filter(|it| partitioned.contains(&it.0)).map(|it| &it.1);
-    let best = own.max_by_key(|view| {
+    let partitioned_views = views.iter().filter(|it| partitioned.contains(&it.0)).map(|it| &it.1);
+    let best_view = partitioned_views.max_by_key(|view| {
         view.nodes.iter().filter(|it| !it.slots.is_empty() && !it.flags.has(failing)).count()
     });
-    let is_suspected = |ix| Some(best?.node(world.node_id(ix)?)?.flags.has(failing));
+    let is_suspected = |ix| Some(best_view?.node(world.node_id(ix)?)?.flags.has(failing));
     partitioned.iter().copied().filter(|ix| is_suspected(*ix) == Some(true)).collect()
 }

@@ -84,11 +84,11 @@ impl Findings {
     /// Whether an error of the analysis only follows from the project's errors or the outage.
     pub fn explains(&self, error: &Error) -> bool {
         let is_broken = self.outage.as_ref().is_some_and(|it| it.is_down() || it.has_gaps());
-        let follows = match error {
+        let is_consequence = match error {
             Error::Script(_) => false,
             _ => *error == Error::NoCluster || error.no_verdict_reason().is_some(),
         };
-        follows && (is_broken || !self.errors.is_empty())
+        is_consequence && (is_broken || !self.errors.is_empty())
     }
 
     /// The value of the `diagnosis` field in the JSON output. Its `remedies` are null if none were tried.

@@ -38,9 +38,10 @@ pub(super) fn listed_server(spec: &Spec, ix: ContainerIx) -> ListedServer {
     spec.container(ix).map(ListedServer::of).unwrap_or_default()
 }
 
+/// The `nodes.conf` that a server starts with, parsed: its own, or else the shared one.
 pub(super) fn initial_view(spec: &Spec, ix: ContainerIx) -> Topology {
-    let own = spec.servers().find(|it| it.0 == ix).and_then(|it| it.1.nodes_conf.as_deref());
-    let lines = own.or(spec.shared_nodes_conf.as_deref()).unwrap_or_default().lines();
+    let own_conf = spec.servers().find(|it| it.0 == ix).and_then(|it| it.1.nodes_conf.as_deref());
+    let lines = own_conf.or(spec.shared_nodes_conf.as_deref()).unwrap_or_default().lines();
     Topology { nodes: lines.filter_map(|line| line.parse().ok()).collect() }
 }
 
@@ -53,20 +54,20 @@ fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
         concerned.extend(Vec::from_iter(others));
     }
     let first_with = |flag: Flags, statement: fn(Vec<ContainerIx>) -> Statement| {
-        let own = views.iter().filter(|(node, _)| concerned.first() == Some(node));
-        own.chain(views).find_map(|(node, view)| {
+        let own_view = views.iter().filter(|(node, _)| concerned.first() == Some(node));
+        own_view.chain(views).find_map(|(node, view)| {
             let line = |ix: ContainerIx| view.node(world.node_id(ix)?);
             let has_flag = |ix: &ContainerIx| line(*ix).is_some_and(|it| it.flags.has(flag));
             let peers: Vec<ContainerIx> = concerned.iter().copied().filter(has_flag).collect();
             (!peers.is_empty()).then(|| Evidence { node: *node, statement: statement(peers) })
         })
     };
-    let all = [
+    let evidence = [
         first_with(Flags::FAIL, Statement::MarksFailed),
         first_with(Flags::PFAIL, Statement::Suspects),
         first_with(Flags::NOADDR, Statement::HasNoAddress),
     ];
-    all.into_iter().flatten().collect()
+    evidence.into_iter().flatten().collect()
 }
 
 /// Keeps a piece of evidence from the copy only if the pasted text confirms it, and attributes it to a node whose

@@ -64,22 +64,22 @@ impl NextStep {
     /// The possible causes, the usual remedies, and last the step itself.
     pub fn sentences(
         self,
-        wording: DiagnosisFormatter<'_>,
+        formatter: DiagnosisFormatter<'_>,
         spec: &Spec,
         diagnosis: &Diagnosis,
     ) -> Vec<String> {
-        let lang = wording.lang;
+        let lang = formatter.lang;
         match (self, diagnosis.causes().next()) {
             (NextStep::Collect, _) => {
-                let mut all = possible_causes(wording, spec, diagnosis);
-                all.extend(diagnosis.causes().find_map(usual_remedies).map(|id| word(lang, id)));
+                let mut lines = possible_causes(formatter, spec, diagnosis);
+                lines.extend(diagnosis.causes().find_map(usual_remedies).map(|id| word(lang, id)));
                 let nodes = missing_output(spec);
-                let args = [("count", nodes.len().into()), ("nodes", wording.names(&nodes).into())];
-                all.push(text(lang, "outage-next.collect", &args));
-                all
+                let args = [("count", nodes.len().into()), ("nodes", formatter.names(&nodes).into())];
+                lines.push(text(lang, "outage-next.collect", &args));
+                lines
             }
             (NextStep::CheckSilentNodes, _) => {
-                [possible_causes(wording, spec, diagnosis), vec![word(lang, "outage-next.silent")]]
+                [possible_causes(formatter, spec, diagnosis), vec![word(lang, "outage-next.silent")]]
                     .concat()
             }
             (NextStep::CheckFiles, _) => vec![word(lang, "outage-next.files")],
@@ -140,18 +140,18 @@ fn shows_all_candidates(spec: &Spec, cause: &Cause) -> bool {
 
 /// Whether the nodes that neither answered nor refused the connection are enough for a working cluster.
 fn may_serve_elsewhere(spec: &Spec) -> bool {
-    let Some((asked, server)) = spec.servers().find(|it| listed_server(spec, it.0).has_view) else {
+    let Some((viewer, server)) = spec.servers().find(|it| listed_server(spec, it.0).has_view) else {
         return false;
     };
-    let view = initial_view(spec, asked);
+    let view = initial_view(spec, viewer);
     let may_run = spec.servers().filter(|(ix, _)| {
         let server = listed_server(spec, *ix);
         is_listed_down(spec, *ix) && !server.is_refused && !server.has_no_address
     });
-    let id = |(ix, server): (_, &Server)| {
+    let id_of = |(ix, server): (_, &Server)| {
         server.node_id.or_else(|| Some(initial_view(spec, ix).myself()?.id))
     };
-    let silent: Vec<&NodeLine> = may_run.filter_map(|it| view.node(id(it)?)).collect();
+    let silent: Vec<&NodeLine> = may_run.filter_map(|it| view.node(id_of(it)?)).collect();
     let masters = || view.nodes.iter().filter(|it| !it.slots.is_empty());
     let is_covered =
         |master: &NodeLine| silent.iter().any(|it| it.master.unwrap_or(it.id) == master.id);
@@ -190,12 +190,12 @@ fn missing_output(spec: &Spec) -> Vec<ContainerIx> {
 }
 
 fn possible_causes(
-    wording: DiagnosisFormatter<'_>,
+    formatter: DiagnosisFormatter<'_>,
     spec: &Spec,
     diagnosis: &Diagnosis,
 ) -> Vec<String> {
-    let named: Vec<ContainerIx> = diagnosis.causes().flat_map(Cause::nodes).collect();
-    let nodes = || spec.servers().map(|(ix, _)| ix).filter(|ix| named.contains(ix));
+    let cause_nodes: Vec<ContainerIx> = diagnosis.causes().flat_map(Cause::nodes).collect();
+    let nodes = || spec.servers().map(|(ix, _)| ix).filter(|ix| cause_nodes.contains(ix));
     let lacks_address = |ix: &ContainerIx| listed_server(spec, *ix).has_no_address;
     let silent = nodes().filter(|ix| is_listed_down(spec, *ix) && !lacks_address(ix));
     let groups: [(&str, Vec<ContainerIx>); 2] = [
@@ -204,10 +204,11 @@ fn possible_causes(
     ];
     let groups = groups.iter().filter(|(_, nodes)| !nodes.is_empty());
     groups
-        .map(|(id, nodes)| text(wording.lang, id, &[("nodes", wording.names(nodes).into())]))
+        .map(|(id, nodes)| text(formatter.lang, id, &[("nodes", formatter.names(nodes).into())]))
         .collect()
 }
 
+/// The id of the message that lists the usual remedies for a cause, if there are any.
 fn usual_remedies(cause: &Cause) -> Option<&'static str> {
     Some(match cause {
         Cause::Gap { gap: Gap::HalfOpen, .. } | Cause::OpenSlot { .. } => "outage-usual.open-slot",

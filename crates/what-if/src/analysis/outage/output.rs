@@ -17,10 +17,10 @@ impl Outage {
     /// A summary of how much is down, the kinds of causes, and whether waiting helps. `None` if the only findings are
     /// reasons to withhold a verdict.
     pub(super) fn state(&self, lang: Lang) -> Option<String> {
-        let wording = DiagnosisFormatter { lang, name: &self.names() };
+        let formatter = DiagnosisFormatter { lang, name: &self.names() };
         let causes = self.diagnosis.causes().filter(|it| !matches!(it, Cause::Gap { .. }));
         let mut titles = Vec::new();
-        for mut title in causes.map(|cause| wording.title(cause)) {
+        for mut title in causes.map(|cause| formatter.title(cause)) {
             if let Some(initial) = title.get_mut(..1) {
                 initial.make_ascii_lowercase();
             }
@@ -39,7 +39,7 @@ impl Outage {
         Some(format!(
             "{} {}",
             text(lang, id, &args),
-            wording.self_recovery(self.diagnosis.self_recovery)
+            formatter.self_recovery(self.diagnosis.self_recovery)
         ))
     }
 
@@ -57,16 +57,16 @@ impl Outage {
 
     pub(super) fn entries(&self, lang: Lang) -> Vec<Entry> {
         let name = self.names();
-        let wording = DiagnosisFormatter { lang, name: &name };
+        let formatter = DiagnosisFormatter { lang, name: &name };
         let quote = |it: &Evidence| Quote {
             node: name(it.node),
             command: it.command(),
-            text: wording.evidence(it),
+            text: formatter.evidence(it),
         };
         let entry = |it: &Finding| Entry {
             cause: it.cause.name(),
             nodes: it.cause.nodes().into_iter().map(&name).collect(),
-            text: wording.cause(&it.cause),
+            text: formatter.cause(&it.cause),
             evidence: it.evidence.iter().map(quote).collect(),
         };
         self.diagnosis.findings.iter().map(entry).collect()
@@ -75,8 +75,8 @@ impl Outage {
     /// The sentences and the command that take the place of remedies.
     pub(super) fn instructions(&self, lang: Lang) -> Option<(Vec<String>, Option<String>)> {
         let (step, spec) = (self.next_step?, self.world.spec());
-        let wording = DiagnosisFormatter { lang, name: &self.names() };
-        Some((step.sentences(wording, spec, &self.diagnosis), step.command(spec)))
+        let formatter = DiagnosisFormatter { lang, name: &self.names() };
+        Some((step.sentences(formatter, spec, &self.diagnosis), step.command(spec)))
     }
 
     pub(super) fn assumptions(&self, lang: Lang) -> Vec<String> {
@@ -92,9 +92,9 @@ impl Outage {
     pub(super) fn names(&self) -> impl Fn(ContainerIx) -> String {
         let spec = self.world.spec();
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        let short = server_names::of(spec, &servers);
+        let short_names = server_names::of(spec, &servers);
         move |ix| match (self.source, servers.binary_search(&ix)) {
-            (Source::Project, Ok(index)) => short[index].clone(),
+            (Source::Project, Ok(index)) => short_names[index].clone(),
             _ => listed::name(spec, ix),
         }
     }

@@ -21,8 +21,8 @@ pub fn diagnose(world: &World, mut diagnosis: Diagnosis) -> Diagnosis {
             self_recovery: SelfRecovery::Uncertain,
         };
     }
-    let asked = spec.servers().filter(|(ix, _)| listed_server(spec, *ix).has_view);
-    let views: Vec<View> = asked.map(|(ix, _)| (ix, initial_view(spec, ix))).collect();
+    let with_view = spec.servers().filter(|(ix, _)| listed_server(spec, *ix).has_view);
+    let views: Vec<View> = with_view.map(|(ix, _)| (ix, initial_view(spec, ix))).collect();
     faults::add(world, &views, &mut diagnosis);
     faults::add_gaps(gaps, &mut diagnosis);
     for finding in &mut diagnosis.findings {

@@ -50,15 +50,15 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
             args,
         };
     };
-    let own = log[..index].iter().filter(|entry| entry.source == EntrySource::Container(ix));
-    let mut messages: Vec<String> = own.filter_map(warning).collect();
+    let container_entries = log[..index].iter().filter(|entry| entry.source == EntrySource::Container(ix));
+    let mut messages: Vec<String> = container_entries.filter_map(warning).collect();
     if messages.is_empty() {
         let output = world.container_output(ix).into_iter();
         messages.extend(output.filter(|it| it.0 <= log[index].at).map(|it| it.1));
     }
-    let last = messages[messages.len().saturating_sub(QUOTED_MESSAGES)..].join(" ");
-    let last = Secrets::of(spec, Vec::new()).mask(&last);
-    Diagnostic::container_exits(FilePlace::default(), service(ix), code, &last)
+    let last_messages = messages[messages.len().saturating_sub(QUOTED_MESSAGES)..].join(" ");
+    let last_messages = Secrets::of(spec, Vec::new()).mask(&last_messages);
+    Diagnostic::container_exits(FilePlace::default(), service(ix), code, &last_messages)
 }
 
 /// Why a project that has a `redis-cli` or a script for that has no cluster at `until`: the container has failed, or
@@ -68,14 +68,14 @@ pub fn creation_error(spec: &Spec, until: Time) -> Option<Diagnostic> {
     world.run_until(until, &mut ());
     let error = |(ix, container): (ContainerIx, &Container)| {
         let output: Vec<String> = world.container_output(ix).into_iter().map(|it| it.1).collect();
-        let last = output.iter().rfind(|it| it.contains(char::is_alphabetic))?;
-        let (last, service) = (Secrets::of(spec, Vec::new()).mask(last), container.service.clone());
+        let last_line = output.iter().rfind(|it| it.contains(char::is_alphabetic))?;
+        let (last_line, service) = (Secrets::of(spec, Vec::new()).mask(last_line), container.service.clone());
         let (code, status) = match world.state(ix) {
             ContainerState::Exited(0) => return None,
             ContainerState::Exited(status) => (DiagnosticCode::JobFails, status.to_string()),
             _ => (DiagnosticCode::JobWaits, String::new()),
         };
-        let args = vec![("service", service), ("code", status), ("text", last.trim().to_owned())];
+        let args = vec![("service", service), ("code", status), ("text", last_line.trim().to_owned())];
         Some(Diagnostic { at: FilePlace::default(), code, args })
     };
     let is_job = |it: &(ContainerIx, &Container)| {

@@ -21,18 +21,18 @@ impl Findings {
         let entries = self.entries(lang);
         let state = self.state(lang).unwrap_or_else(|| word(lang, "outage-state.no-verdict"));
         let step = self.next_step(layout, remedies).join("\n");
-        let compose = |shown: &[&Entry], has_evidence: bool, end: &str| {
-            wrap(&format!("{state}\n{}\n\n{step}\n{end}", list(shown, has_evidence)), columns)
+        let compose = |shown: &[&Entry], has_evidence: bool, footer: &str| {
+            wrap(&format!("{state}\n{}\n\n{step}\n{footer}", list(shown, has_evidence)), columns)
         };
         if is_verbose {
-            let end = self.outage.as_ref().map(|it| {
+            let footer = self.outage.as_ref().map(|it| {
                 format!(
                     "\n{}\n- {}",
                     word(lang, "outage-assumptions"),
                     it.assumptions(lang).join("\n- ")
                 )
             });
-            return compose(&Vec::from_iter(&entries), true, &end.unwrap_or_default());
+            return compose(&Vec::from_iter(&entries), true, &footer.unwrap_or_default());
         }
         let mut shown: Vec<&Entry> = Vec::new();
         for entry in &entries {
@@ -42,11 +42,11 @@ impl Findings {
         }
         let mut has_evidence = true;
         loop {
-            let end = text(lang, "outage-more", &[("count", (entries.len() - shown.len()).into())]);
-            let all = compose(&shown, has_evidence, &end);
-            let height = all.lines().filter(|line| !line.starts_with(COMMAND_INDENT)).count();
+            let footer = text(lang, "outage-more", &[("count", (entries.len() - shown.len()).into())]);
+            let output = compose(&shown, has_evidence, &footer);
+            let height = output.lines().filter(|line| !line.starts_with(COMMAND_INDENT)).count();
             if height <= max_lines || !has_evidence && shown.len() <= 1 {
-                return all;
+                return output;
             }
             if !std::mem::take(&mut has_evidence) {
                 shown.pop();

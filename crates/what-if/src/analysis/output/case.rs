@@ -146,7 +146,7 @@ pub(super) fn cause_sentences(
     worst: &Outcome,
     is_split: bool,
 ) -> Vec<String> {
-    let why = |cause: &Cause| {
+    let sentence = |cause: &Cause| {
         let (id, args) = cause_text(cluster, cause);
         let attribute = match cause {
             Cause::NoMajority { .. } | Cause::NoReplica(_) if is_split => "why-unreachable",
@@ -159,7 +159,7 @@ pub(super) fn cause_sentences(
     worst
         .causes
         .iter()
-        .map(why)
+        .map(sentence)
         .chain(empty_masters(lang, cluster).filter(|_| lacks_majority))
         .collect()
 }
@@ -282,7 +282,7 @@ pub(super) fn csv_cells(case: Option<&Case>, tally: &Tally) -> Vec<String> {
     let (min, max) = tally.lost_writes().unzip();
     let mut cells: Vec<String> = names.into_iter().chain(result).map(String::from).collect();
     cells.extend([up, failed_over, down]);
-    cells.extend([0, 1, 2].map(|nth| optional(tally.downtime().map(|all| all[nth].0))));
+    cells.extend([0, 1, 2].map(|nth| optional(tally.downtime().map(|spread| spread[nth].0))));
     cells.extend([optional(min), optional(max), lost_data, optional(data_lost(tally))]);
     cells.extend([tally.slots_down.to_string(), optional(case.and_then(disk))]);
     cells.extend(client::csv_cells(tally));

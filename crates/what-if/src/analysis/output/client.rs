@@ -125,28 +125,28 @@ pub(super) fn wrong_writes(lang: Lang, runs: &Tally) -> Vec<String> {
 
 /// The options that help, or that none was found.
 pub(super) fn advice(lang: Lang, cluster: &Cluster, advice: &Advice) -> String {
-    let Some((found, present)) = advice.confirmed().zip(cluster.client.as_ref()) else {
+    let Some((confirmed, current)) = advice.confirmed().zip(cluster.client.as_ref()) else {
         return word(
             lang,
             if advice.is_done() { "what-if-advice-none" } else { "what-if-advice-running" },
         );
     };
     let args = [
-        ("options", assignments(found.client, present).join(", ").into()),
-        ("count", found.recovered.into()),
-        ("total", found.cases.into()),
-        ("time", seconds(lang, found.runs.client_downtime().unwrap_or_default()[2]).into()),
+        ("options", assignments(confirmed.client, current).join(", ").into()),
+        ("count", confirmed.recovered.into()),
+        ("total", confirmed.cases.into()),
+        ("time", seconds(lang, confirmed.runs.client_downtime().unwrap_or_default()[2]).into()),
     ];
     let mut sentences = vec![text(lang, "what-if-advice", &args)];
-    sentences.extend(found.exceeded_limit.map(|limit| {
+    sentences.extend(confirmed.exceeded_limit.map(|limit| {
         text(lang, "what-if-advice.over-limit", &[("time", exact_seconds(lang, limit).into())])
     }));
     sentences.push(word(lang, "what-if-advice.caveat"));
-    let [old, new] = [present, found.client].map(|it| it.value_of(OptionKind::SocketTimeout));
-    if old != new && found.client.policy().resends() {
+    let [old, new] = [current, confirmed.client].map(|it| it.value_of(OptionKind::SocketTimeout));
+    if old != new && confirmed.client.policy().resends() {
         sentences.push(word(lang, "what-if-advice.duplicates"));
     }
-    sentences.extend(unmeasured_note(lang, found.client));
+    sentences.extend(unmeasured_note(lang, confirmed.client));
     sentences.join(" ")
 }
 
@@ -235,11 +235,11 @@ pub(super) struct AdviceJson {
 }
 
 pub(super) fn advice_json(advice: &Advice) -> Option<AdviceJson> {
-    advice.confirmed().map(|found| AdviceJson {
-        client: config_json(found.client),
-        cases: found.cases,
-        recovered: found.recovered,
-        client_downtime_ms: found.runs.client_downtime().map(Spread::of_times),
+    advice.confirmed().map(|confirmed| AdviceJson {
+        client: config_json(confirmed.client),
+        cases: confirmed.cases,
+        recovered: confirmed.recovered,
+        client_downtime_ms: confirmed.runs.client_downtime().map(Spread::of_times),
     })
 }
 
@@ -270,7 +270,7 @@ pub(super) fn csv_head(cluster: &Cluster) -> impl Iterator<Item = &'static str> 
 }
 
 pub(super) fn csv_cells(tally: &Tally) -> impl Iterator<Item = String> {
-    let times = [0, 1, 2].map(|nth| optional(tally.client_downtime().map(|all| all[nth].0)));
+    let times = [0, 1, 2].map(|nth| optional(tally.client_downtime().map(|spread| spread[nth].0)));
     let others = [
         tally.client.unrecovered_runs().to_string(),
         optional(tally.client_cause().map(ClientCause::name)),

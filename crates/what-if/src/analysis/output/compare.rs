@@ -104,13 +104,13 @@ fn client_notes(lang: Lang, comparison: &Comparison) -> Vec<String> {
     let mut notes: Vec<(String, Vec<String>)> = Vec::new();
     for row in comparison.rows.iter().filter(|row| row.client().is_some()) {
         let (tally, pause) = (row.tally(), case_title(lang, &comparison.cases[1]));
-        let stuck =
+        let stuck_note =
             |it: &Tally| it.has_stuck_client().then(|| client::explanation(lang, it).join(" "));
         let paused = row.pause_tally();
-        let paused = stuck(&paused).into_iter().chain(client::wrong_writes(lang, &paused));
+        let paused = stuck_note(&paused).into_iter().chain(client::wrong_writes(lang, &paused));
         let paused = paused.map(|it| format!("{it} ({pause})"));
         let options = row.client().into_iter().flat_map(|it| client::option_notes(lang, it));
-        for note in stuck(&tally).into_iter().chain(paused).chain(options) {
+        for note in stuck_note(&tally).into_iter().chain(paused).chain(options) {
             let name = value(lang, comparison, row);
             match notes.iter_mut().find(|(known, _)| *known == note) {
                 Some((_, names)) => names.push(name),
@@ -181,9 +181,9 @@ impl Comparison {
     pub fn to_text(&self, lang: Lang) -> String {
         let head =
             format!("{}\n{}\n{}\n", headline(lang, self), intro(lang, self), caption(lang, self));
-        let mut own = super::headline::guesses(lang, &self.cluster);
-        own.extend(client_assumption(lang, self));
-        format!("{head}\n{}{}", self.to_table(lang), assumptions_text(lang, &self.cluster, &own))
+        let mut extra_assumptions = super::headline::guesses(lang, &self.cluster);
+        extra_assumptions.extend(client_assumption(lang, self));
+        format!("{head}\n{}{}", self.to_table(lang), assumptions_text(lang, &self.cluster, &extra_assumptions))
     }
 
     /// The results as one line of JSON, with a summary for each value.

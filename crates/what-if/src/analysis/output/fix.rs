@@ -60,8 +60,8 @@ pub fn describe(lang: Lang, report: &Report) -> Option<FixText> {
 /// verdict.
 fn rejection(lang: Lang, error: &Error) -> String {
     let reason = match error {
-        Error::Script(all) | Error::InputMismatch(all) | Error::NoWrites(all) => {
-            all.get(lang as usize)
+        Error::Script(by_lang) | Error::InputMismatch(by_lang) | Error::NoWrites(by_lang) => {
+            by_lang.get(lang as usize)
         }
         _ => None,
     };
@@ -118,7 +118,7 @@ fn limits(lang: Lang, report: &Report) -> Vec<String> {
     let cluster = &report.cluster;
     let failing = || report.cases().filter(|(_, tally)| tally.is_fatal());
     let has_scope = |scope| failing().any(|(case, _)| case.scope == scope);
-    let all_move = |keeps_disk| {
+    let new_addresses_fail = |keeps_disk| {
         let kind = (Fault::NewAddress { keeps_disk }, Scope::Cluster);
         failing().any(|(case, _)| (case.fault, case.scope) == kind)
     };
@@ -127,8 +127,8 @@ fn limits(lang: Lang, report: &Report) -> Vec<String> {
         (cluster.masters().count() < 3, "what-if-fix-few-masters"),
         (has_scope(Scope::Host) && !can_add_host(cluster), "what-if-fix-one-machine"),
         (has_scope(Scope::Pair), "what-if-fix-pairs"),
-        (all_move(true), "what-if-fix-new-addresses"),
-        (all_move(false), "what-if-fix-no-disks"),
+        (new_addresses_fail(true), "what-if-fix-new-addresses"),
+        (new_addresses_fail(false), "what-if-fix-no-disks"),
         (causes.any(|it| matches!(it, Cause::SnapshotVersion(_))), "what-if-fix-versions"),
     ];
     let empty = empty_masters(lang, cluster).filter(|_| cluster.masters().count() < 3);
@@ -156,7 +156,7 @@ pub(crate) fn steps_text(lang: Lang, fixed: &Cluster, steps: &[Step]) -> Vec<(St
 fn step_text(lang: Lang, fixed: &Cluster, step: &Step) -> (String, String) {
     let mut args = vec![("node", names(lang, fixed, step.nodes()).into())];
     args.extend(step.master().map(|ix| ("master", fixed.name(ix).into())));
-    let (what, effect) = match step {
+    let (action_id, effect) = match step {
         Step::Set { setting, .. } => {
             args.push(("setting", setting.label().into()));
             let effect = match setting {
@@ -173,19 +173,19 @@ fn step_text(lang: Lang, fixed: &Cluster, step: &Step) -> (String, String) {
         }
         Step::Add { host, .. } => {
             args.extend([("host", host.name.as_str().into()), ("zone", host.zone.as_str().into())]);
-            let what = match (host.servers.is_empty(), host.zone.is_empty()) {
+            let action_id = match (host.servers.is_empty(), host.zone.is_empty()) {
                 (false, _) => "what-if-step-add-node",
                 (true, true) => "what-if-step-add",
                 (true, false) => "what-if-step-add-in-zone",
             };
-            (what, "what-if-step-replicates")
+            (action_id, "what-if-step-replicates")
         }
         Step::Failover { .. } => ("what-if-step-promote", "what-if-step-promotes"),
         Step::Replicate { .. } | Step::Remove { .. } => {
             ("what-if-step-move", "what-if-step-replicates")
         }
     };
-    (text(lang, what, &args), text(lang, effect, &args))
+    (text(lang, action_id, &args), text(lang, effect, &args))
 }
 
 /// The fix as plain text. The script is shown only if the layout is verbose. Its warnings are also shown if the script
@@ -231,11 +231,11 @@ fn short_text(Layout { lang, columns, .. }: Layout, fix: &FixText, max_lines: us
 }
 
 fn numbered(steps: &[(String, String)], has_effects: bool) -> Vec<String> {
-    let line = |(number, (what, effect)): (u32, &(String, String))| {
+    let line = |(number, (action, effect)): (u32, &(String, String))| {
         if has_effects {
-            format!("{number}. {what}\n   {effect}")
+            format!("{number}. {action}\n   {effect}")
         } else {
-            format!("{number}. {what}")
+            format!("{number}. {action}")
         }
     };
     (1..).zip(steps).map(line).collect()
@@ -270,20 +270,20 @@ pub(super) struct FixJson<'a> {
 }
 
 pub(super) fn to_json(report: &Report) -> Option<FixJson<'_>> {
-    let (steps, last) = match &report.fix {
+    let (steps, final_report) = match &report.fix {
         FixState::Found(fix) if fix.is_done() => (fix.plan.steps.as_slice(), &fix.report),
         FixState::NotFound(_) => (&[][..], report),
         _ => return None,
     };
     let FixText { result, warnings, .. } = describe(Lang::En, report)?;
-    let after = last.cases().filter(|_| !steps.is_empty());
+    let after = final_report.cases().filter(|_| !steps.is_empty());
     let nodes = steps.iter().flat_map(|step| step.nodes().iter().map(move |ix| (step, *ix)));
     let rehearsal = report.fix.found().map(|fix| &fix.rehearsal).filter(|it| it.has_failures);
     Some(FixJson {
-        steps: nodes.map(|(step, node)| step_json(&last.cluster, step, node)).collect(),
-        complete: !last.tallies.iter().any(still_fails),
-        remaining: last.cases().filter(|it| still_fails(it.1)).map(|(case, _)| case.id()).collect(),
-        after: after.map(|(case, tally)| case_json(&last.cluster, case, tally)).collect(),
+        steps: nodes.map(|(step, node)| step_json(&final_report.cluster, step, node)).collect(),
+        complete: !final_report.tallies.iter().any(still_fails),
+        remaining: final_report.cases().filter(|it| still_fails(it.1)).map(|(case, _)| case.id()).collect(),
+        after: after.map(|(case, tally)| case_json(&final_report.cluster, case, tally)).collect(),
         script: report.fix_script(),
         notes: result,
         warnings,

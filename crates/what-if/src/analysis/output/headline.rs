@@ -72,8 +72,8 @@ pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
         (!names.is_empty())
             .then(|| text(lang, id, &[("hosts", list(lang, &names, MAX_HOSTS).into())]))
     };
-    let mut all: Vec<String> = placements.into_iter().filter_map(sentence).collect();
-    if let Some(last) = all.last_mut() {
+    let mut sentences: Vec<String> = placements.into_iter().filter_map(sentence).collect();
+    if let Some(last) = sentences.last_mut() {
         let id = if cluster.is_pasted() {
             "what-if-guess-declare.pasted"
         } else {
@@ -81,25 +81,25 @@ pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
         };
         *last += &format!(" {}", word(lang, id));
     }
-    all.extend(verdict_assumptions(&cluster.spec).iter().map(|note| note.message(lang)));
+    sentences.extend(verdict_assumptions(&cluster.spec).iter().map(|note| note.message(lang)));
     if cluster.is_pasted() && !has_settings(&cluster.spec) {
-        all.push(word(lang, "what-if-guess-settings"));
+        sentences.push(word(lang, "what-if-guess-settings"));
     }
     let mut unsaved: Vec<String> =
         cluster.runtime_settings.0.iter().map(|(_, name, _)| name.clone()).collect();
     unsaved.arrange(Ord::cmp);
     unsaved.dedup();
     if !unsaved.is_empty() {
-        all.push(text(lang, "what-if-unsaved-settings", &[("names", unsaved.join(", ").into())]));
+        sentences.push(text(lang, "what-if-unsaved-settings", &[("names", unsaved.join(", ").into())]));
     }
     if !cluster.unfinished_jobs.is_empty() {
-        all.push(text(
+        sentences.push(text(
             lang,
             "what-if-guess-jobs",
             &[("jobs", cluster.unfinished_jobs.join(", ").into())],
         ));
     }
-    all
+    sentences
 }
 
 /// The longest downtime and the most lost writes of these runs; None if none recovers.

@@ -95,10 +95,10 @@ pub fn lost_writes(lang: Lang, tally: &Tally) -> String {
 
 /// The share of the slots that are down. It is rounded to neither 0% nor 100%.
 pub fn slots_down(lang: Lang, tally: &Tally) -> String {
-    let (down, all) = (tally.slots_down, u32::from(Slot::COUNT));
-    match (down * 100 + all / 2) / all {
+    let (down, total) = (tally.slots_down, u32::from(Slot::COUNT));
+    match (down * 100 + total / 2) / total {
         _ if down == 0 && tally.downtime() != Some([Millis(0); 3]) => word(lang, "what-if-unknown"),
-        0 | 100 if down % all != 0 => format!("{down}/{all}"),
+        0 | 100 if down % total != 0 => format!("{down}/{total}"),
         percent => format!("{percent}%"),
     }
 }
@@ -208,9 +208,9 @@ pub fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
 }
 
 /// The section on settings and assumptions that ends a text report.
-fn assumptions_text(lang: Lang, cluster: &Cluster, own: &[String]) -> String {
+fn assumptions_text(lang: Lang, cluster: &Cluster, extra: &[String]) -> String {
     let lines =
-        [settings(lang, cluster)].into_iter().chain(own.to_vec()).chain(assumptions(lang, cluster));
+        [settings(lang, cluster)].into_iter().chain(extra.to_vec()).chain(assumptions(lang, cluster));
     format!(
         "\n{}\n{}",
         word(lang, "what-if-assumptions"),

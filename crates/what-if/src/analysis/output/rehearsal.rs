@@ -44,6 +44,7 @@ pub(super) fn exposed_lines(rehearsal: &Rehearsal) -> Vec<u32> {
     numbers(exposed.filter_map(|((moment, _), _)| line_of(*moment)))
 }
 
+/// The number of failure cases that are fatal at this moment of the script.
 fn fatal_at(rehearsal: &Rehearsal, moment: Moment) -> usize {
     rehearsal.runs.iter().filter(|(key, runs)| key.0 == moment && runs.tally.is_fatal()).count()
 }
@@ -52,16 +53,16 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
     let (undisturbed, exposed) = (&rehearsal.undisturbed, exposed_lines(rehearsal));
     let loses_data =
         rehearsal.runs.values().any(|runs| runs.is_exposed && runs.tally.can_lose_data());
-    let first = rehearsal.first_run.as_ref();
+    let first_run = rehearsal.first_run.as_ref();
     let findings = [
         (!rehearsal.is_done() || rehearsal.error().is_some(), "what-if-incomplete"),
         (undisturbed.can_lose_data(), "what-if-script-loses-data"),
         (undisturbed.can_stay_down(), "what-if-script-stays-down"),
         (rehearsal.exit_error.is_some(), "what-if-script-fails"),
-        (first.is_some_and(|it| it.startup_error.is_some()), "what-if-script-breaks-start"),
-        (first.is_some_and(|it| it.broken_replica.is_some()), "what-if-script-breaks-sync"),
-        (first.is_some_and(|it| it.has_split_passwords), "what-if-script-splits-passwords"),
-        (first.is_some_and(|it| it.restarts.first_failure.is_some()), "what-if-restart"),
+        (first_run.is_some_and(|it| it.startup_error.is_some()), "what-if-script-breaks-start"),
+        (first_run.is_some_and(|it| it.broken_replica.is_some()), "what-if-script-breaks-sync"),
+        (first_run.is_some_and(|it| it.has_split_passwords), "what-if-script-splits-passwords"),
+        (first_run.is_some_and(|it| it.restarts.first_failure.is_some()), "what-if-restart"),
         (rehearsal.fails_undisturbed(), "what-if-script-loses-writes"),
         (undisturbed.has_stuck_client(), "what-if-script-client-stuck"),
         (!exposed.is_empty() && loses_data, "what-if-script-exposes-data"),
@@ -69,10 +70,10 @@ fn title(lang: Lang, rehearsal: &Rehearsal) -> String {
         (rehearsal.runs.values().any(|runs| runs.is_exposed), "what-if-script-weak-after"),
         (0 < fatal_at(rehearsal, Moment::After), "what-if-script-weak-after.as-before"),
         (rehearsal.has_stuck_client(), "what-if-script-client-stuck.after-failure"),
-        (first.is_some_and(|it| it.data_line.is_some()), "what-if-script-needs-keys"),
+        (first_run.is_some_and(|it| it.data_line.is_some()), "what-if-script-needs-keys"),
         (!rehearsal.passes(), "what-if-script-over-limit"),
-        (first.is_some_and(|it| it.steps == 0), "what-if-script-no-change"),
-        (first.is_some_and(|it| !it.warnings.is_empty()), "what-if-script-ignores-errors"),
+        (first_run.is_some_and(|it| it.steps == 0), "what-if-script-no-change"),
+        (first_run.is_some_and(|it| !it.warnings.is_empty()), "what-if-script-ignores-errors"),
         (!rehearsal.has_failures, "what-if-script-passes-undisturbed"),
     ];
     let id = findings
@@ -107,12 +108,12 @@ pub fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
     );
     details.extend(rehearsal.script.had_crlf.then(|| word(lang, "what-if-script-crlf")));
     details
-        .extend(rehearsal.first_run.iter().flat_map(|first| observations(lang, first, &secrets)));
+        .extend(rehearsal.first_run.iter().flat_map(|first_run| observations(lang, first_run, &secrets)));
     details.extend(advice(lang, rehearsal));
     details.extend(conclusion(lang, rehearsal));
-    let own_cost = cost(lang, cluster, undisturbed).filter(|_| rehearsal.passes());
+    let script_cost = cost(lang, cluster, undisturbed).filter(|_| rehearsal.passes());
     details
-        .extend(own_cost.map(|it| text(lang, "what-if-cost-undisturbed", &[("cost", it.into())])));
+        .extend(script_cost.map(|it| text(lang, "what-if-cost-undisturbed", &[("cost", it.into())])));
     let during = rehearsal
         .runs
         .iter()
@@ -155,12 +156,12 @@ fn advice(lang: Lang, rehearsal: &Rehearsal) -> Vec<String> {
 
 /// The sentences that describe which runs were made.
 pub fn intro(lang: Lang, rehearsal: &Rehearsal) -> String {
-    let Some(first) = &rehearsal.first_run else { return String::new() };
+    let Some(first_run) = &rehearsal.first_run else { return String::new() };
     let args = [
         ("runs", (rehearsal.seeds.end - rehearsal.seeds.start).into()),
-        ("time", seconds(lang, first.duration).into()),
+        ("time", seconds(lang, first_run.duration).into()),
         ("period", rehearsal.seed_interval.into()),
-        ("steps", first.steps.into()),
+        ("steps", first_run.steps.into()),
         ("cases", rehearsal.cases.len().into()),
         ("count", rehearsal.shared_cases.into()),
         ("rate", rehearsal.cluster.write_rate.into()),
@@ -254,23 +255,23 @@ pub fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
             _ => {}
         }
     }
-    let of_moment = |all: &[(Moment, Entry<'_>)]| {
+    let of_moment = |moment_entries: &[(Moment, Entry<'_>)]| {
         table(
-            moment_title(lang, rehearsal, all[0].0),
-            &all.iter().map(|it| it.1).collect::<Vec<_>>(),
+            moment_title(lang, rehearsal, moment_entries[0].0),
+            &moment_entries.iter().map(|it| it.1).collect::<Vec<_>>(),
         )
     };
     let mut tables: Vec<Table> = findings.chunk_by(|a, b| a.0 == b.0).map(of_moment).collect();
     tables.arrange_by(|table| Reverse(table.rows.first().map(Row::severity)));
     tables.push(table(word(lang, "what-if-moment-before"), &before));
     tables.push(table(word(lang, "what-if-moment-other"), &rest));
-    let mut own = worst_of(lang, rehearsal, builder.of_tally(rehearsal.undisturbed.clone()));
-    own.scope = word(lang, "what-if-script");
-    own.fails |= rehearsal.fails_undisturbed();
+    let mut undisturbed_row = worst_of(lang, rehearsal, builder.of_tally(rehearsal.undisturbed.clone()));
+    undisturbed_row.scope = word(lang, "what-if-script");
+    undisturbed_row.fails |= rehearsal.fails_undisturbed();
     if rehearsal.first_run.as_ref().is_some_and(|it| it.restarts.first_failure.is_some()) {
-        own.reason = word(lang, "what-if-restart.label");
+        undisturbed_row.reason = word(lang, "what-if-restart.label");
     }
-    tables.insert(0, Table { title: word(lang, "what-if-undisturbed"), rows: vec![own] });
+    tables.insert(0, Table { title: word(lang, "what-if-undisturbed"), rows: vec![undisturbed_row] });
     tables.retain(|table| !table.rows.is_empty());
     tables
 }
@@ -362,7 +363,7 @@ impl Rehearsal {
                 .exit_error
                 .as_ref()
                 .map(|(_, it)| self.secrets().mask(&it.message(Lang::En))),
-            steps: self.first_run.as_ref().map(|first| first.steps),
+            steps: self.first_run.as_ref().map(|first_run| first_run.steps),
             exposed_lines: exposed_lines(self),
             cases: cases.collect(),
             seeds: &self.seeds,
@@ -376,11 +377,11 @@ impl Rehearsal {
             .into_iter()
             .chain(CSV_HEAD.split(' '))
             .chain(client::csv_head(&self.cluster));
-        let own = [
+        let undisturbed_cells = [
             ["undisturbed", "", "", ""].map(String::from).into(),
             csv_cells(None, &self.undisturbed),
         ];
-        let mut lines = vec![head.map(String::from).collect(), own.concat()];
+        let mut lines = vec![head.map(String::from).collect(), undisturbed_cells.concat()];
         for (&(moment, case), runs) in &self.runs {
             let line = line_of(moment);
             let when = vec![

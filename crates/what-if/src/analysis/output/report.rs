@@ -19,7 +19,7 @@ const MAX_ABSENT: usize = 6;
 
 fn title(lang: Lang, report: &Report) -> String {
     let count =
-        |holds: &dyn Fn(&Tally) -> bool| report.tallies.iter().filter(|it| holds(it)).count();
+        |predicate: &dyn Fn(&Tally) -> bool| report.tallies.iter().filter(|it| predicate(it)).count();
     let (down, data) = (count(&Tally::can_stay_down), count(&Tally::can_lose_data));
     let over = count(&|tally| report.thresholds.is_exceeded(tally));
     let slow = count(&Tally::has_slow_cluster);
@@ -136,7 +136,7 @@ pub fn tables(lang: Lang, report: &Report, is_grouped: bool) -> Vec<Table> {
         report.cases().enumerate().map(|(index, (case, tally))| (index, case, tally)).collect();
     let kind = |(_, case, _): &Entry<'_>| (case.fault, case.scope == Scope::Pair);
     let table =
-        |all: &[Entry<'_>]| Table { title: group(lang, all[0].1), rows: builder.rows(all, &key) };
+        |same_fault: &[Entry<'_>]| Table { title: group(lang, same_fault[0].1), rows: builder.rows(same_fault, &key) };
     let mut tables: Vec<Table> = entries.chunk_by(|a, b| kind(a) == kind(b)).map(table).collect();
     tables.iter_mut().flat_map(|it| &mut it.rows).for_each(|row| row.repeats_nodes &= is_grouped);
     tables.arrange_by(|table| Reverse(table.rows.first().map(Row::severity)));
@@ -197,8 +197,8 @@ impl Report {
         let mut lines = vec![
             CSV_HEAD.split(' ').chain(client::csv_head(&self.cluster)).map(String::from).collect(),
         ];
-        let run = self.cases().filter(|(_, tally)| 0 < tally.runs());
-        lines.extend(run.map(|(case, tally)| csv_cells(Some(case), tally)));
+        let cases_with_runs = self.cases().filter(|(_, tally)| 0 < tally.runs());
+        lines.extend(cases_with_runs.map(|(case, tally)| csv_cells(Some(case), tally)));
         csv_of(&lines)
     }
 }

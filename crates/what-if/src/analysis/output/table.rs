@@ -91,15 +91,15 @@ impl RowBuilder<'_> {
         (causes, stays_up, tally.client_cause(), self.thresholds.is_exceeded(tally))
     }
 
-    fn repeats_node(self, (_, host, own): &Entry<'_>, entries: &[Entry<'_>]) -> bool {
+    fn repeats_node(self, (_, host_case, host_tally): &Entry<'_>, entries: &[Entry<'_>]) -> bool {
         let mut guessed = self.cluster.hosts.iter().filter(|it| it.placement != Placement::Known);
         let result = |it: &Tally| (self.result(it), it.slow_client_downtime().is_some());
         let is_same = |(_, case, tally): &Entry<'_>| {
-            (case.scope, case.fault, &case.nodes) == (Scope::Node, host.fault, &host.nodes)
-                && result(tally) == result(own)
+            (case.scope, case.fault, &case.nodes) == (Scope::Node, host_case.fault, &host_case.nodes)
+                && result(tally) == result(host_tally)
         };
-        host.scope == Scope::Host
-            && guessed.any(|it| it.name == host.target)
+        host_case.scope == Scope::Host
+            && guessed.any(|it| it.name == host_case.target)
             && entries.iter().any(is_same)
     }
 
@@ -146,6 +146,7 @@ impl RowBuilder<'_> {
 }
 
 impl Row {
+    /// The sort key: loses data, stays down, fails, has downtime, has runs.
     pub(super) fn severity(&self) -> [bool; 5] {
         let tally = &self.tally;
         let has_downtime = tally.count(Verdict::StaysUp) < tally.runs();

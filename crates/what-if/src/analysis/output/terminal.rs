@@ -90,15 +90,15 @@ impl Layout {
     }
 
     /// Formats a rehearsal. If it passes, the text has at most `max_lines` lines.
-    pub fn rehearsal(self, it: &Rehearsal, max_lines: usize) -> String {
+    pub fn rehearsal(self, analysis: &Rehearsal, max_lines: usize) -> String {
         self.answer(&Answer {
-            cluster: &it.cluster,
-            headline: rehearsal::headline(self.lang, it),
+            cluster: &analysis.cluster,
+            headline: rehearsal::headline(self.lang, analysis),
             next_step: None,
-            has_failed: !it.passes(),
-            tables: rehearsal::tables(self.lang, it),
-            assumptions: vec![rehearsal::intro(self.lang, it), rehearsal::assumptions(self.lang)],
-            max_lines: it.passes().then_some(max_lines),
+            has_failed: !analysis.passes(),
+            tables: rehearsal::tables(self.lang, analysis),
+            assumptions: vec![rehearsal::intro(self.lang, analysis), rehearsal::assumptions(self.lang)],
+            max_lines: analysis.passes().then_some(max_lines),
         })
     }
 
@@ -112,16 +112,16 @@ impl Layout {
 
     fn answer(self, answer: &Answer<'_>) -> String {
         let (lang, Answer { cluster, headline, tables, .. }) = (self.lang, answer);
-        let mut first = vec![headline.title.clone()];
+        let mut top_lines = vec![headline.title.clone()];
         if answer.has_failed {
             let max =
                 if self.is_verbose || answer.max_lines.is_none() { usize::MAX } else { MAX_CAUSES };
-            first.extend(table::causes_text(tables).into_iter().take(max));
+            top_lines.extend(table::causes_text(tables).into_iter().take(max));
         }
-        first.extend(answer.next_step.clone());
+        top_lines.extend(answer.next_step.clone());
         let compose = |details: &[String], table: &str, end: &str| {
             let details: String = details.iter().map(|it| format!("- {it}\n")).collect();
-            wrap(&format!("{}\n{details}{table}{end}", first.join("\n")), self.columns)
+            wrap(&format!("{}\n{details}{table}{end}", top_lines.join("\n")), self.columns)
         };
         if self.is_verbose {
             let end = assumptions_text(lang, cluster, &answer.assumptions);
@@ -130,10 +130,10 @@ impl Layout {
         let details = [&headline.details[..], &[settings(lang, cluster)]].concat();
         let end = |omitted: usize| text(lang, "what-if-more", &[("count", omitted.into())]);
         let with_table = self.short_tables(tables).map(|it| compose(&details, &it, &end(0)));
-        let without = (0..=details.len())
+        let without_table = (0..=details.len())
             .map(|omitted| compose(&details[..details.len() - omitted], "", &end(omitted)));
-        let mut all = with_table.chain(without);
-        all.find(|it| answer.max_lines.is_none_or(|max| it.lines().count() <= max))
+        let mut candidates = with_table.chain(without_table);
+        candidates.find(|it| answer.max_lines.is_none_or(|max| it.lines().count() <= max))
             .unwrap_or_else(|| compose(&[], "", &end(details.len())))
     }
 

@@ -117,10 +117,10 @@ impl<'a> Audit<'a> {
     /// accepted.
     fn check_new_node(&mut self, world: &World, line: u32, ix: ContainerIx, new: &Config) {
         let default = Config::default();
-        let is_usual = |name: &str| self.cluster.configs().any(|it| it.get(name) == new.get(name));
+        let is_on_other_node = |name: &str| self.cluster.configs().any(|it| it.get(name) == new.get(name));
         let mut names = changed_directives(&default, new).into_iter();
         if let Some(name) =
-            names.find(|it| !is_per_node(it) && !is_usual(it) && !is_covered(it, &default, new))
+            names.find(|it| !is_per_node(it) && !is_on_other_node(it) && !is_covered(it, &default, new))
         {
             self.note(world, message_of(name), line, Some(ix), name);
         }
@@ -179,7 +179,7 @@ impl<'a> Audit<'a> {
         if self.compared_at.replace(now) == Some(now) {
             return None;
         }
-        let (write, since) = (script.last_write(), self.calls.last().map_or(1, |call| call.line));
+        let (write, first_line) = (script.last_write(), self.calls.last().map_or(1, |call| call.line));
         self.calls.push(Call { started_at: world.now(), line: progress.line });
         let before = std::mem::replace(&mut self.edits, script.edits());
         if before == self.edits {
@@ -188,21 +188,21 @@ impl<'a> Audit<'a> {
         // The shell runs several lines without a pause, and any of them may have written.
         let text = self.script;
         let line_of = |word: &str| {
-            (since..write.line + 1).rfind(|it| text.line(*it).contains(word)).unwrap_or(write.line)
+            (first_line..write.line + 1).rfind(|it| text.line(*it).contains(word)).unwrap_or(write.line)
         };
-        let known = self.lines.last().copied();
+        let previous_setting = self.lines.last().copied();
         let nodes = self.compare_starts(world, script, &line_of);
         for (path, _) in self.edits.clone().iter().filter(|it| !before.contains(it)) {
             let line = line_of(path.rsplit('/').next().unwrap_or(path));
             let is_outside =
                 !path.starts_with(&world.project_folder()) && !path.starts_with("/tmp/");
-            let has_end = |ends: &[&str]| ends.iter().any(|it| path.ends_with(it));
-            if has_end(&[".yml", ".yaml", ".env"]) {
+            let has_suffix = |suffixes: &[&str]| suffixes.iter().any(|it| path.ends_with(it));
+            if has_suffix(&[".yml", ".yaml", ".env"]) {
                 self.definition_line = Some(line);
-            } else if has_end(&[".rdb", ".aof", ".manifest"])
+            } else if has_suffix(&[".rdb", ".aof", ".manifest"])
                 || is_outside
                     && nodes.is_empty()
-                    && (has_end(&[".conf", ".acl"]) || path.starts_with("/etc/"))
+                    && (has_suffix(&[".conf", ".acl"]) || path.starts_with("/etc/"))
             {
                 let name = path.strip_prefix(&(world.project_folder() + "/")).unwrap_or(path);
                 self.note(world, "what-if-untried.file", line, None, name);
@@ -211,7 +211,7 @@ impl<'a> Audit<'a> {
         let number = self
             .lines
             .last()
-            .filter(|it| Some(**it) != known)
+            .filter(|it| Some(**it) != previous_setting)
             .map_or(write.line, |(_, line)| *line);
         (!nodes.is_empty()).then_some((Line { number, caller: write.caller }, nodes))
     }
@@ -229,7 +229,7 @@ impl<'a> Audit<'a> {
         let (mut nodes, line) = (Vec::new(), script.last_write().line);
         for (ix, start) in script.next_starts(&servers) {
             let Ok(new) = start
-                .map_err(|what| self.note(world, "what-if-untried.setting", line, Some(ix), &what))
+                .map_err(|reason| self.note(world, "what-if-untried.setting", line, Some(ix), &reason))
             else {
                 continue;
             };
@@ -253,8 +253,8 @@ impl<'a> Audit<'a> {
     /// Runs the final checks, after the script has ended.
     pub(super) fn finish(&mut self, world: &World) {
         let Some(script) = ScriptView::of(world) else { return };
-        if let Some((line, what)) = script.unmodelled() {
-            let (id, node, name) = match what {
+        if let Some((line, effect)) = script.unmodelled() {
+            let (id, node, name) = match effect {
                 Unmodelled::AddressOrder(ix, other) => {
                     ("what-if-untried.address", Some(*ix), world.name(*other))
                 }
@@ -303,10 +303,12 @@ impl<'a> Audit<'a> {
         self.line_at(first_use_of_data(world)?)
     }
 
+    /// The line of the last program that the script had started by `time`.
     pub(super) fn line_at(&self, time: Time) -> Option<u32> {
         self.calls.iter().rfind(|call| call.started_at <= time).map(|call| call.line)
     }
 
+    /// Records a change that cannot be judged, unless one is recorded already. `id` names its message.
     fn note(&mut self, world: &World, id: &str, line: u32, node: Option<ContainerIx>, name: &str) {
         if self.unjudged_change.is_none() {
             self.unjudged_change = Some(self.error(world, id, line, node, name));
@@ -332,20 +334,20 @@ impl<'a> Audit<'a> {
         let message = |lang| {
             let excess =
                 node.filter(|_| name == "maxmemory").and_then(|ix| memory_excess(lang, world, ix));
-            let next = match id {
+            let advice_id = match id {
                 "what-if-untried.address" => Some("what-if-untried.fix-addresses"),
                 "what-if-untried.definition" | "what-if-untried.default" => None,
                 _ => Some("what-if-untried"),
             };
-            let parts = [Some(text(lang, id, &args)), excess, next.map(|id| word(lang, id))];
+            let parts = [Some(text(lang, id, &args)), excess, advice_id.map(|id| word(lang, id))];
             parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
         };
         Error::Script(Lang::ALL.map(message).into())
     }
 }
 
-fn settings_of(all: &[Option<Arc<NodeSnapshot>>], ix: ContainerIx) -> Option<&Settings> {
-    Some(&all.get(usize::from(ix.0))?.as_ref()?.settings)
+fn settings_of(snapshots: &[Option<Arc<NodeSnapshot>>], ix: ContainerIx) -> Option<&Settings> {
+    Some(&snapshots.get(usize::from(ix.0))?.as_ref()?.settings)
 }
 
 fn message_of(directive: &str) -> &'static str {

@@ -85,34 +85,34 @@ impl ChangeTracker {
     pub(super) fn update(&mut self, trial: &Trial) -> bool {
         let (world, progress) = (trial.world(), Script::progress(trial.world()));
         let Some(script) = ScriptView::of(world) else { return false };
-        let (calls, answers) = std::mem::replace(&mut self.counts, script.counts());
-        let is_new_call = calls != self.counts.0;
+        let (old_calls, old_answers) = std::mem::replace(&mut self.counts, script.counts());
+        let is_new_call = old_calls != self.counts.0;
         if is_new_call {
             self.call = (world.now(), self.counts.1);
         }
-        let has_talked = answers != self.counts.1 || script.has_client() && !is_new_call;
+        let has_contacted = old_answers != self.counts.1 || script.has_client() && !is_new_call;
         let mut key = StepKey { states: states(world), ..self.key };
         let is_due = !self.is_in_long_call(script) || self.snapshots_at + TICK <= world.now();
         let mut touched = self.compare_states(&key.states);
-        if key.states != self.key.states || is_due && (has_talked || script.has_client()) {
+        if key.states != self.key.states || is_due && (has_contacted || script.has_client()) {
             let (nodes, has_new_settings) = self.take_snapshots(world);
             touched.extend(nodes);
             key.revision += u32::from(has_new_settings);
         }
         let current = Line { number: progress.line, caller: progress.caller };
-        if has_talked && (is_due || !touched.is_empty()) {
-            let sent = last_command(world, self.call.0);
+        if has_contacted && (is_due || !touched.is_empty()) {
+            let last_sent = last_command(world, self.call.0);
             let target =
-                sent.filter(|it| it.kind == ClientKind::RedisCli).and_then(Operation::node);
-            touched.extend(sent.filter(|it| 0 < it.times_applied()).and_then(Operation::node));
+                last_sent.filter(|it| it.kind == ClientKind::RedisCli).and_then(Operation::node);
+            touched.extend(last_sent.filter(|it| 0 < it.times_applied()).and_then(Operation::node));
             touched.retain(|ix| target.is_none_or(|it| it == *ix));
             if !touched.is_empty() {
                 (key.line, key.target) = (current, target);
                 self.add_changed(&touched);
             }
         }
-        let actions = std::mem::replace(&mut self.container_actions, trial.container_actions());
-        if actions != self.container_actions || key != self.key && key.line.number == 0 {
+        let old_actions = std::mem::replace(&mut self.container_actions, trial.container_actions());
+        if old_actions != self.container_actions || key != self.key && key.line.number == 0 {
             (key.line, key.target) = (current, None);
         }
         let has_changed = key != self.key;

@@ -79,7 +79,7 @@ pub(super) fn has_logins(old: &AclUser, new: &AclUser) -> bool {
 /// When a script first read keys or sizes. Real servers answer differently, so it may take another branch.
 pub(super) fn first_read_of_data(world: &World) -> Option<Time> {
     let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
-    let found = sent.find(|&it| {
+    let first_read = sent.find(|&it| {
         let is_size = has_word(it, 0, "dbsize")
             || has_word(it, 0, "info")
                 && (has_word(it, 1, "memory") || has_word(it, 1, "keyspace"));
@@ -87,7 +87,7 @@ pub(super) fn first_read_of_data(world: &World) -> Option<Time> {
             && !it.is_auxiliary
             && (is_size || !it.is_write() && !it.keys().is_empty())
     });
-    found.map(|it| it.started_at)
+    first_read.map(|it| it.started_at)
 }
 
 /// When a script first relied on data that a copy lacks: it searched the keys, ran or removed scripts or functions,
@@ -95,22 +95,22 @@ pub(super) fn first_read_of_data(world: &World) -> Option<Time> {
 pub(super) fn first_use_of_data(world: &World) -> Option<Time> {
     let mut empty_slots = BTreeSet::new();
     let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
-    let found = sent.find(|&it| {
-        let is = |index, words: &str| words.split(' ').any(|word| has_word(it, index, word));
+    let first_use = sent.find(|&it| {
+        let arg_is_one_of = |index, words: &str| words.split(' ').any(|word| has_word(it, index, word));
         let is_empty =
             it.reply().is_some_and(|it| [Reply::Int(0), Reply::Array(Vec::new())].contains(it));
-        if is_empty && is(1, "getkeysinslot countkeysinslot") {
+        if is_empty && arg_is_one_of(1, "getkeysinslot countkeysinslot") {
             empty_slots.insert(it.command.get(2));
         }
-        is(0, "scan keys randomkey eval evalsha")
-            || is(0, "function script") && !is(1, "list stats dump exists load")
+        arg_is_one_of(0, "scan keys randomkey eval evalsha")
+            || arg_is_one_of(0, "function script") && !arg_is_one_of(1, "list stats dump exists load")
             || it.is_write()
                 && it.times_applied() == 0
                 && it.error_code().is_none()
-                && !is(0, "migrate flushall flushdb")
-            || is(1, "setslot") && is(3, "node") && !empty_slots.contains(&it.command.get(2))
+                && !arg_is_one_of(0, "migrate flushall flushdb")
+            || arg_is_one_of(1, "setslot") && arg_is_one_of(3, "node") && !empty_slots.contains(&it.command.get(2))
     });
-    found.map(|it| it.started_at)
+    first_use.map(|it| it.started_at)
 }
 
 /// Finds the first command that changes something that a listing does not show, so that comparing the copy's nodes
@@ -123,15 +123,15 @@ pub(super) fn first_unlisted_change(
 ) -> Option<(Time, &'static str, String)> {
     let sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
     sent.filter(|it| it.reply().is_some() && it.error_code().is_none()).find_map(|it| {
-        let is = |name: &str, sub: &str| has_word(it, 0, name) && has_word(it, 1, sub);
+        let is_command = |name: &str, sub: &str| has_word(it, 0, name) && has_word(it, 1, sub);
         let mut args = it.command.iter().skip(2).map(|it| String::from_utf8_lossy(it).into_owned());
-        if is("config", "set") {
+        if is_command("config", "set") {
             let is_risky = |name: &str| depends_on_memory(name) || is_listed(RISKY_DEFAULTS, name);
             let mut names = args.step_by(2).map(|name| name.to_ascii_lowercase());
             let name = names.find(|name| is_risky(name.as_str()) && is_assumed(name.as_str()))?;
             return Some((it.started_at, "what-if-untried.default", name));
         }
-        let user = if is("acl", "setuser") {
+        let user = if is_command("acl", "setuser") {
             let user = args.next().filter(|name| !users.contains(name))?;
             let rules: Vec<String> = args.map(|rule| rule.to_ascii_lowercase()).collect();
             if rules.iter().any(|rule| rule == "on") {
@@ -140,7 +140,7 @@ pub(super) fn first_unlisted_change(
             }
             rules.iter().any(|rule| is_listed(RESTRICTIONS, rule)).then_some(user)?
         } else {
-            args.find(|name| is("acl", "deluser") && !users.contains(name))?
+            args.find(|name| is_command("acl", "deluser") && !users.contains(name))?
         };
         Some((it.started_at, "what-if-untried.unlisted-user", user))
     })

@@ -73,8 +73,8 @@ pub(super) fn sync_timeout(world: &World) -> Millis {
 
 /// Whether the nodes had one password and now have several, so that no client can log in to all.
 pub(super) fn has_split_passwords(cluster: &Cluster, world: &World) -> bool {
-    let differ =
-        |all: Vec<&Config>| all.windows(2).any(|two| two[0].requirepass != two[1].requirepass);
-    let now = cluster.members.iter().filter_map(|member| Some(world.node(member.ix)?.config()));
-    !differ(cluster.configs().collect()) && differ(now.collect())
+    let passwords_differ =
+        |all: Vec<&Config>| all.windows(2).any(|pair| pair[0].requirepass != pair[1].requirepass);
+    let final_configs = cluster.members.iter().filter_map(|member| Some(world.node(member.ix)?.config()));
+    !passwords_differ(cluster.configs().collect()) && passwords_differ(final_configs.collect())
 }

@@ -217,6 +217,7 @@ impl Rehearsal {
         seed - self.seeds.start < self.seed_interval
     }
 
+    /// Chooses the failure cases and the seed interval from the first undisturbed run, and stores that run.
     fn plan(&mut self, first: UndisturbedRun) {
         if let (0, Some((line, error)), None) = (first.steps, first.warnings.first(), &first.error)
         {
@@ -238,18 +239,18 @@ impl Rehearsal {
         // If the script fails by itself, every run with a failure would only show that again.
         self.has_failures &= !first.has_failure() && !self.undisturbed.has_unrecovered_client();
         if self.has_failures {
-            let all = [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
+            let all_cases = [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
             let classes = if self.shares_runs {
-                equivalence::classes(&first.cluster, &all, &first.changed)
+                equivalence::classes(&first.cluster, &all_cases, &first.changed)
             } else {
-                equivalence::separate(&all)
+                equivalence::separate(&all_cases)
             };
-            self.cases = classes.iter().map(|class| all[class.first()].clone()).collect();
-            self.shared_cases = all.len() - self.cases.len();
-            let period = (self.cases.len() * first.steps).div_ceil(RUNS_PER_SEED) as u64;
+            self.cases = classes.iter().map(|class| all_cases[class.first()].clone()).collect();
+            self.shared_cases = all_cases.len() - self.cases.len();
+            let interval = (self.cases.len() * first.steps).div_ceil(RUNS_PER_SEED) as u64;
             let max_period =
                 if self.shares_runs { MAX_SEED_INTERVAL.min(self.seed_count()) } else { 1 };
-            self.seed_interval = period.clamp(1, max_period);
+            self.seed_interval = interval.clamp(1, max_period);
         }
         self.first_run = Some(first);
     }
@@ -257,7 +258,7 @@ impl Rehearsal {
     fn add_undisturbed(&mut self, seed: u64, run: UndisturbedRun) {
         self.undisturbed.add(seed, run.outcome.clone());
         if let Some(error) = &run.error
-            && self.exit_error.as_ref().is_none_or(|(known, _)| seed < *known)
+            && self.exit_error.as_ref().is_none_or(|(earlier_seed, _)| seed < *earlier_seed)
         {
             self.exit_error = Some((seed, error.clone()));
         }

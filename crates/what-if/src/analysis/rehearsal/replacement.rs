@@ -37,9 +37,9 @@ pub(super) fn hint(
     if !world.has_docker() {
         return format!(" {}", word(lang, "what-if-script-instead.no-docker"));
     }
-    let all: Vec<_> = cluster.members.iter().map(|it| it.ix).collect();
+    let all_nodes: Vec<_> = cluster.members.iter().map(|it| it.ix).collect();
     let mut mapper = Mapper { cluster, world, is_guess: false };
-    let (id, line) = match if is_copy { copy_out(&words) } else { mapper.command(&all, &words) } {
+    let (id, line) = match if is_copy { copy_out(&words) } else { mapper.command(&all_nodes, &words) } {
         Some(line) if is_copy => ("what-if-script-instead.copy", line),
         Some(line) if mapper.is_guess => ("what-if-script-instead.guess", line),
         Some(line) if name == "kubectl" && line.contains("docker restart") => {
@@ -47,7 +47,7 @@ pub(super) fn hint(
         }
         Some(line) => ("what-if-script-instead", line),
         None if is_copy => return String::new(),
-        None => ("what-if-script-instead.unknown", mapper.docker("restart", &all[..1])),
+        None => ("what-if-script-instead.unknown", mapper.docker("restart", &all_nodes[..1])),
     };
     let names =
         if has_variables || mapper.is_guess { containers(lang, cluster) } else { String::new() };
@@ -59,7 +59,7 @@ pub(in crate::analysis) fn containers(lang: Lang, cluster: &Cluster) -> String {
     if !cluster.is_pasted() {
         return String::new();
     }
-    let named = cluster.members.iter().filter_map(|it| {
+    let labels = cluster.members.iter().filter_map(|it| {
         let container = cluster.spec.container(it.ix)?;
         Some(format!(
             "{} ({})",
@@ -67,7 +67,7 @@ pub(in crate::analysis) fn containers(lang: Lang, cluster: &Cluster) -> String {
             ListedServer::of(container).pod.as_ref().unwrap_or(&it.name)
         ))
     });
-    let mut names: Vec<String> = named.take(MAX_CONTAINERS).collect();
+    let mut names: Vec<String> = labels.take(MAX_CONTAINERS).collect();
     names.extend((MAX_CONTAINERS < cluster.members.len()).then(|| "…".into()));
     format!(" {}", text(lang, "what-if-script-containers", &[("names", names.join(", ").into())]))
 }
@@ -144,19 +144,20 @@ impl Mapper<'_> {
         (!lines.is_empty()).then(|| lines.join("; "))
     }
 
+    /// Translates a verb on service units, such as `restart redis@7001`, for the nodes that the units name.
     fn units(&mut self, nodes: &[ContainerIx], verb: &str, units: &[&str]) -> Option<String> {
         let mut chosen = Vec::new();
         for unit in units {
             let has_port = |ix: &ContainerIx| {
                 unit.split(|it: char| !it.is_ascii_digit()).any(|it| it == self.port(*ix))
             };
-            let mut found: Vec<_> = nodes.iter().copied().filter(has_port).collect();
-            if found.is_empty() && (unit.contains("redis") || unit.contains("valkey")) {
-                found = nodes.to_vec();
+            let mut matching: Vec<_> = nodes.iter().copied().filter(has_port).collect();
+            if matching.is_empty() && (unit.contains("redis") || unit.contains("valkey")) {
+                matching = nodes.to_vec();
             }
-            let first = *found.iter().find(|ix| self.port(**ix) == "6379").or(found.first())?;
-            self.is_guess |= 1 < found.len();
-            chosen.extend(if unit.contains('*') { found } else { vec![first] });
+            let first = *matching.iter().find(|ix| self.port(**ix) == "6379").or(matching.first())?;
+            self.is_guess |= 1 < matching.len();
+            chosen.extend(if unit.contains('*') { matching } else { vec![first] });
         }
         let first = *chosen.first()?;
         match verb {
@@ -168,10 +169,10 @@ impl Mapper<'_> {
         }
     }
 
-    fn kubectl(&mut self, all: &[ContainerIx], args: &[&str]) -> Option<String> {
-        let (own, inner) =
+    fn kubectl(&mut self, all_nodes: &[ContainerIx], args: &[&str]) -> Option<String> {
+        let (kubectl_args, pod_command) =
             args.split_at(args.iter().position(|it| *it == "--").unwrap_or(args.len()));
-        let words: Vec<&str> = operands(own).into_iter().flat_map(|it| it.split('/')).collect();
+        let words: Vec<&str> = operands(kubectl_args).into_iter().flat_map(|it| it.split('/')).collect();
         let is_kind = |word: &str| ["pod", "pods", "po"].contains(&word);
         match &words[..] {
             ["delete", kind, names @ ..] if is_kind(kind) && !names.is_empty() => {
@@ -185,11 +186,11 @@ impl Mapper<'_> {
             }
             ["exec", .., pod] => {
                 let nodes = self.named(pod);
-                self.command(&nodes, inner.get(1..)?)
+                self.command(&nodes, pod_command.get(1..)?)
             }
             // A StatefulSet restarts its pods from the highest ordinal down.
             ["rollout", "restart", ..] => {
-                let mut nodes = all.to_vec();
+                let mut nodes = all_nodes.to_vec();
                 nodes.arrange_by(|ix| self.pod(*ix).map(|it| (it.len(), it)));
                 nodes.reverse();
                 Some(format!(
@@ -200,7 +201,7 @@ impl Mapper<'_> {
             ["wait", ..] | ["rollout", "status", ..] => Some(WAIT.into()),
             ["cordon" | "uncordon", ..] => Some("true".into()),
             ["get", kind, ..] if is_kind(kind) => Some("docker ps".into()),
-            ["cp", ..] => copy_out(&operands(own)),
+            ["cp", ..] => copy_out(&operands(kubectl_args)),
             _ => None,
         }
     }
@@ -238,8 +239,8 @@ impl Mapper<'_> {
 
     /// The container that Docker runs a node in.
     fn container(&self, ix: ContainerIx) -> &Container {
-        let at = |ix: ContainerIx| &self.cluster.spec.containers[usize::from(ix.0)];
-        at(at(ix).parent.unwrap_or(ix))
+        let container_at = |ix: ContainerIx| &self.cluster.spec.containers[usize::from(ix.0)];
+        container_at(container_at(ix).parent.unwrap_or(ix))
     }
 
     fn pod(&self, ix: ContainerIx) -> Option<String> {

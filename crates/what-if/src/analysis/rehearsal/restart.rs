@@ -60,35 +60,35 @@ impl Restarts {
         lines: &[(&str, u32)],
     ) -> Restarts {
         let shard = |ix| cluster.master_of(ix).map(|it| it.ix);
-        let all = cluster.members.iter().map(|it| it.ix);
-        let (mut result, mut names) = (Restarts::default(), Vec::new());
-        for ix in all.clone() {
+        let members = cluster.members.iter().map(|it| it.ix);
+        let (mut result, mut reverted) = (Restarts::default(), Vec::new());
+        for ix in members.clone() {
             let is_wanted =
-                all.len() <= MAX_UNCHANGED || changed.iter().any(|it| shard(*it) == shard(ix));
-            let Some(mut harms) =
-                is_wanted.then(|| restart(cluster, after, ix, &mut names)).flatten()
+                members.len() <= MAX_UNCHANGED || changed.iter().any(|it| shard(*it) == shard(ix));
+            let Some(mut failures) =
+                is_wanted.then(|| restart(cluster, after, ix, &mut reverted)).flatten()
             else {
                 continue;
             };
             result.count += 1;
             let is_new = before.world.node(ix).is_none();
             for other in
-                all.clone().filter(|it| is_new || shard(ix).is_none() || shard(*it) == shard(ix))
+                members.clone().filter(|it| is_new || shard(ix).is_none() || shard(*it) == shard(ix))
             {
-                if harms.is_empty() {
+                if failures.is_empty() {
                     break;
                 }
                 let earlier = restart(cluster, before, other, &mut Vec::new()).unwrap_or_default();
-                harms
-                    .retain(|harm| earlier.iter().all(|it| discriminant(it) != discriminant(harm)));
-                result.has_earlier_failure |= harms.is_empty();
+                failures
+                    .retain(|failure| earlier.iter().all(|it| discriminant(it) != discriminant(failure)));
+                result.has_earlier_failure |= failures.is_empty();
             }
-            if !harms.is_empty() {
-                result.first_failure = Some((ix, harms));
+            if !failures.is_empty() {
+                result.first_failure = Some((ix, failures));
                 break;
             }
         }
-        let unsaved = lines.iter().filter(|it| names.contains(&it.0));
+        let unsaved = lines.iter().filter(|it| reverted.contains(&it.0));
         Restarts { unsaved: unsaved.map(|it| (it.0.to_owned(), it.1)).collect(), ..result }
     }
 }
@@ -154,10 +154,10 @@ fn lasting_failures(
     let has_loss = data::is_any_lost(&world, &before.keys, &[])
         || lost_writes.is_some_and(|(old, new)| old < new);
     let rejection = clients::rejecting_masters(cluster, &world, &before.keys, true).pop();
-    let harms = [
+    let failures = [
         has_loss.then_some(RestartFailure::DataLost),
         rejection.map(|it| RestartFailure::Rejected(it.1)),
         unsynced(&world).map(RestartFailure::Unsynced),
     ];
-    harms.into_iter().flatten().collect()
+    failures.into_iter().flatten().collect()
 }

@@ -37,16 +37,16 @@ pub(super) fn conflict(
     script: &Script,
 ) -> Option<(&'static str, ContainerIx, &'static str)> {
     let files = writable(script);
-    let file = |ix| files.iter().find(|it| it.0 == world.name(ix)).map(|it| &it.1);
-    let saved = |(ix, node)| {
+    let file_of = |ix| files.iter().find(|it| it.0 == world.name(ix)).map(|it| &it.1);
+    let saved_config = |(ix, node)| {
         Some((
             ix,
             Settings::of(node).rewritten.as_deref().unwrap_or(&world.server(ix)?.config).clone(),
         ))
     };
-    let all: Vec<_> = world.nodes().filter_map(saved).collect();
-    all.iter().find_map(|(ix, config)| {
-        let own = file(*ix)?;
+    let saved_configs: Vec<_> = world.nodes().filter_map(saved_config).collect();
+    saved_configs.iter().find_map(|(ix, config)| {
+        let own_file = file_of(*ix)?;
         changed_directives(&world.server(*ix)?.config, config)
             .into_iter()
             .filter(|it| *it != "databases")
@@ -57,9 +57,9 @@ pub(super) fn conflict(
                 if script.files.values().any(has_option) {
                     return Some(("what-if-untried.option", *ix, name));
                 }
-                let differs = all
+                let differs = saved_configs
                     .iter()
-                    .any(|it| file(it.0) == Some(own) && it.1.get(name) != config.get(name));
+                    .any(|it| file_of(it.0) == Some(own_file) && it.1.get(name) != config.get(name));
                 differs.then_some(("what-if-untried.shared", *ix, name))
             })
     })

@@ -228,14 +228,14 @@ impl ScriptTrial {
     /// A copy with keys, and a client that writes to each shard.
     fn new(cluster: &Cluster, mut copy: Simulation, script: &Script) -> ScriptTrial {
         let numbers = script.text.split(|it: char| !it.is_ascii_alphanumeric() && it != '.');
-        let named = numbers.filter_map(|word| word.parse().ok());
-        let spread = copy.world.availability().spans.into_iter().flat_map(|span| {
+        let named_slots = numbers.filter_map(|word| word.parse().ok());
+        let spread_slots = copy.world.availability().spans.into_iter().flat_map(|span| {
             let (first, last) = (span.first.number(), span.last.number());
             (first..last)
                 .step_by((span.count() as usize).div_ceil(KEYS_PER_RANGE - 1))
                 .chain([last])
         });
-        let slots = spread.take(MAX_KEYS).chain(named.take(MAX_KEYS)).filter_map(Slot::new);
+        let slots = spread_slots.take(MAX_KEYS).chain(named_slots.take(MAX_KEYS)).filter_map(Slot::new);
         copy.store(cluster, data::keys_in(SlotSet::of_ranges(slots.map(|it| (it, it)).collect())));
         let place = clients::unaffected_place(cluster, &copy.world, &[]);
         let writers: Vec<_> = cluster.masters().map(|master| (master, place)).collect();
@@ -287,12 +287,12 @@ impl ScriptTrial {
 
     /// Runs for a tick, or until a lost node returns. With `is_exact` it also stops at whatever may begin a step.
     fn advance(&mut self, is_exact: bool) {
-        let (until, version) =
+        let (until, revision) =
             (self.trial.world().now() + TICK, self.trial.world().availability_revision());
         while self.trial.step(until) && !self.trial.has_lost_node_returned() {
             let world = self.trial.world();
             if is_exact
-                && (world.availability_revision() != version
+                && (world.availability_revision() != revision
                     || self.changes.is_outdated(&self.trial))
             {
                 break;
@@ -329,7 +329,7 @@ fn exit_error(
 
 fn longest_gap(steps: &[(Moment, ScriptTrial)], end: Time) -> Millis {
     let times: Vec<_> = steps.iter().map(|(_, it)| it.trial.world().now()).chain([end]).collect();
-    times.windows(2).map(|two| two[1].since(two[0])).max().unwrap_or_default()
+    times.windows(2).map(|pair| pair[1].since(pair[0])).max().unwrap_or_default()
 }
 
 fn too_many_steps() -> Error {
@@ -346,7 +346,7 @@ pub(super) fn record(
     failure: Option<(usize, &Case, bool)>,
 ) -> Option<Recording> {
     let mut baseline = Baseline::new(cluster, &Simulation::settled(cluster, seed), script).ok()?;
-    let zero = baseline.steps[0].1.trial.world().now();
+    let clock_origin = baseline.steps[0].1.trial.world().now();
     let mut trial = match failure {
         Some((step, ..)) if baseline.steps.len() <= step => return None,
         Some((step, case, waits_long)) => baseline.inject_failure(step, case, waits_long).ok()?.1,
@@ -354,7 +354,7 @@ pub(super) fn record(
     };
     trial.copy.advance(RECORDING_TAIL, &mut ());
     let expected = topologies(trial.world());
-    let recording = trial.copy.recording(cluster, zero);
+    let recording = trial.copy.recording(cluster, clock_origin);
     let (mut world, start) = (World::new(&recording.spec, recording.seed), recording.spec.start);
     for (since, action) in &recording.actions {
         world.run_until(start.plus_micros(*since), &mut ());

@@ -37,16 +37,16 @@ pub(super) fn of(world: &World, diagnosis: &Diagnosis) -> Vec<Vec<Step>> {
     if diagnosis.causes().all(|cause| *cause == Cause::NotCreated) {
         return Vec::new();
     }
-    let mut needs = RepairTargets::default();
-    diagnosis.causes().for_each(|cause| needs.add(world, cause));
+    let mut targets = RepairTargets::default();
+    diagnosis.causes().for_each(|cause| targets.add(world, cause));
     let replicas: Vec<_> =
-        needs.lost.iter().filter_map(|ix| needs.best_replica(world, *ix)).collect();
-    let mut all = vec![vec![Step::Takeover(replicas.clone())]];
-    all.extend(needs.undo_candidates(world));
-    all.extend(needs.repairs(world));
-    all.extend([vec![Step::Force(replicas)], vec![Step::Wait]]);
+        targets.lost.iter().filter_map(|ix| targets.best_replica(world, *ix)).collect();
+    let mut candidates = vec![vec![Step::Takeover(replicas.clone())]];
+    candidates.extend(targets.undo_candidates(world));
+    candidates.extend(targets.repairs(world));
+    candidates.extend([vec![Step::Force(replicas)], vec![Step::Wait]]);
     let mut distinct = Vec::new();
-    for mut steps in all {
+    for mut steps in candidates {
         steps.retain(|step| step.nodes() != Some(&[]));
         if !steps.is_empty() && !distinct.contains(&steps) {
             distinct.push(steps);
@@ -61,8 +61,8 @@ fn servers(world: &World) -> Vec<ContainerIx> {
 
 /// The cluster nodes that take commands.
 pub(super) fn running(world: &World) -> Vec<ContainerIx> {
-    let runs = |ix: &_| running_node(world, *ix).is_some_and(|it| it.config().cluster_enabled);
-    world.container_ixs().filter(runs).collect()
+    let is_cluster_node = |ix: &_| running_node(world, *ix).is_some_and(|it| it.config().cluster_enabled);
+    world.container_ixs().filter(is_cluster_node).collect()
 }
 
 /// Whether a listing has a node only as `noaddr`, so that its address in the copy is made up.
@@ -171,29 +171,29 @@ impl RepairTargets {
         add(&mut nodes, &self.may_help);
         add(&mut nodes, &self.with_open_slots);
         let stopped = select(&nodes, &can_start);
-        let first = stopped.iter().copied().take(1).collect();
+        let first_stopped = stopped.iter().copied().take(1).collect();
         add(&mut nodes, &self.lost_replicas);
-        let mut ends = Vec::from_iter(world.rules().next().map(|_| Step::Heal));
-        ends.extend([Step::Resume(select(&nodes, &is_frozen)), Step::Start(stopped)]);
-        let mut all = vec![[ends.clone(), vec![Step::Restart(self.offline.clone())]].concat()];
-        ends.extend([Step::Start(first), Step::Start(select(&self.lost_replicas, &can_start))]);
-        all.extend(ends.into_iter().map(|step| vec![step]));
-        all
+        let mut undo_steps = Vec::from_iter(world.rules().next().map(|_| Step::Heal));
+        undo_steps.extend([Step::Resume(select(&nodes, &is_frozen)), Step::Start(stopped)]);
+        let mut candidates = vec![[undo_steps.clone(), vec![Step::Restart(self.offline.clone())]].concat()];
+        undo_steps.extend([Step::Start(first_stopped), Step::Start(select(&self.lost_replicas, &can_start))]);
+        candidates.extend(undo_steps.into_iter().map(|step| vec![step]));
+        candidates
     }
 
     fn repairs(&self, world: &World) -> Vec<Vec<Step>> {
         let running = running(world);
-        let runs = |nodes: &[ContainerIx]| select(nodes, &|ix| running.contains(&ix));
-        let set = |setting, nodes: &[ContainerIx]| Step::Set(setting, runs(nodes));
-        let wrong_address = runs(&self.wrong_address);
-        let mut all = vec![
-            vec![Step::MasterAuth(runs(&self.needs_password))],
+        let only_running = |nodes: &[ContainerIx]| select(nodes, &|ix| running.contains(&ix));
+        let set = |setting, nodes: &[ContainerIx]| Step::Set(setting, only_running(nodes));
+        let wrong_address = only_running(&self.wrong_address);
+        let mut candidates = vec![
+            vec![Step::MasterAuth(only_running(&self.needs_password))],
             vec![set(Setting::NoMinReplicas, &self.min_replicas)],
-            vec![Step::Unpause(runs(&self.paused))],
+            vec![Step::Unpause(only_running(&self.paused))],
             vec![Step::ResetAddress(wrong_address.clone()), Step::Meet(wrong_address)],
-            vec![Step::Meet(runs(&self.moved))],
+            vec![Step::Meet(only_running(&self.moved))],
             Vec::from_iter((!self.with_open_slots.is_empty()).then_some(Step::Fix)),
-            vec![Step::CloseSlots(runs(&self.with_open_slots))],
+            vec![Step::CloseSlots(only_running(&self.with_open_slots))],
             Vec::from_iter(self.has_uncovered_slots.then_some(Step::AddSlots)),
         ];
         // A master that still runs would go on claiming its slots.
@@ -204,15 +204,15 @@ impl RepairTargets {
         // No setting makes up for a missing majority.
         if !self.has_no_majority {
             let allow_failover = set(Setting::AllowFailover, &self.no_failover);
-            all.push(vec![allow_failover, set(Setting::AllowStale, &self.stale_to_allow(world))]);
+            candidates.push(vec![allow_failover, set(Setting::AllowStale, &self.stale_to_allow(world))]);
             if self.has_uncovered_slots || !orphans.is_empty() {
                 let is_strict =
                     |ix| world.node(ix).is_some_and(|it| it.config().require_full_coverage);
-                all.push(vec![set(Setting::PartialCoverage, &select(&running, &is_strict))]);
+                candidates.push(vec![set(Setting::PartialCoverage, &select(&running, &is_strict))]);
             }
         }
-        all.push(vec![Step::Forget(orphans)]);
-        all
+        candidates.push(vec![Step::Forget(orphans)]);
+        candidates
     }
 }
 
@@ -230,7 +230,7 @@ fn add(set: &mut Vec<ContainerIx>, nodes: &[ContainerIx]) {
 
 pub(super) fn select(
     nodes: &[ContainerIx],
-    holds: &dyn Fn(ContainerIx) -> bool,
+    predicate: &dyn Fn(ContainerIx) -> bool,
 ) -> Vec<ContainerIx> {
-    nodes.iter().copied().filter(|ix| holds(*ix)).collect()
+    nodes.iter().copied().filter(|ix| predicate(*ix)).collect()
 }

@@ -80,10 +80,10 @@ impl Baseline {
             }
         }
         for slot in slots {
-            if let Some(old) = self.service.of(slot).owner
-                && loss.shards.iter().all(|(ix, _)| *ix != old)
+            if let Some(old_owner) = self.service.of(slot).owner
+                && loss.shards.iter().all(|(ix, _)| *ix != old_owner)
             {
-                loss.shards.push((old, self.cause(old, service.of(slot).owner)));
+                loss.shards.push((old_owner, self.cause(old_owner, service.of(slot).owner)));
             }
         }
         loss.shards.arrange_by(|(ix, _)| *ix);
@@ -119,11 +119,11 @@ impl Baseline {
                 && let Some(owner) = span.owner.and_then(|ix| world.node(ix))
             {
                 // Without a published port, the census calls the owner's keys unavailable too.
-                let held =
+                let on_owner =
                     if span.status.is_up() { 0 } else { owner.keyspace().count_in_slot(slot) };
-                let held = counts.unavailable.min(held as u32);
-                counts.lost += counts.unavailable - held;
-                (counts.served, counts.unavailable) = (counts.served + held, 0);
+                let on_owner = counts.unavailable.min(on_owner as u32);
+                counts.lost += counts.unavailable - on_owner;
+                (counts.served, counts.unavailable) = (counts.served + on_owner, 0);
             }
             (slot, counts)
         };
@@ -143,17 +143,17 @@ impl Baseline {
 }
 
 /// Gives each master a key, and each of its replicas too, unless the listing shows it to be empty or behind.
-fn insert_probes(world: &mut World, service: &SlotAvailability) -> Vec<String> {
+fn insert_probes(world: &mut World, availability: &SlotAvailability) -> Vec<String> {
     let open = open_slots(world);
     let stable_slot = |span: &SlotSpan| {
         let mut slots = (span.first.number()..=span.last.number()).filter_map(Slot::new);
         slots.find(|slot| !open.contains(*slot))
     };
     let of_master =
-        |ix| service.spans.iter().filter(|span| span.owner == Some(ix)).find_map(stable_slot);
-    let keys = keys_in(service.owners().into_iter().filter_map(of_master).collect());
+        |ix| availability.spans.iter().filter(|span| span.owner == Some(ix)).find_map(stable_slot);
+    let keys = keys_in(availability.owners().into_iter().filter_map(of_master).collect());
     for key in &keys {
-        let Some(master) = service.of(Slot::of(key.as_bytes())).owner else { continue };
+        let Some(master) = availability.of(Slot::of(key.as_bytes())).owner else { continue };
         for ix in replicas_of(world, master).into_iter().chain([master]) {
             let listed = world.spec().container(ix).map(ListedServer::of).unwrap_or_default();
             let may_be_empty = listed.link == Some(ListedLink::NeverUp) && !listed.has_data;

@@ -183,9 +183,9 @@ impl Remedy {
         {
             return Some(Risk::AbandonsKeys);
         }
-        let elects = is_listing && self.outcome.as_ref().is_some_and(|it| !it.elected.is_empty());
+        let has_election = is_listing && self.outcome.as_ref().is_some_and(|it| !it.elected.is_empty());
         let risks = self.steps.iter().map(|step| step.risk(is_listing, &self.saved_servers));
-        risks.chain(elects.then_some(Risk::UnknownReplica)).max()
+        risks.chain(has_election.then_some(Risk::UnknownReplica)).max()
     }
 
     /// The sort key, where lower is better. Remedies that fail keep the order of the candidates.
@@ -236,10 +236,10 @@ impl Remedy {
 
     /// Computes the remedies that could follow this one while its copy still exists, since the copy is not kept.
     fn prepare_extensions(&mut self, run: &Run, diagnosis: &Diagnosis) {
-        let mut first = Remedy { is_combined: true, ..self.clone() };
+        let mut prefix = Remedy { is_combined: true, ..self.clone() };
         let busy_s = run.last_change.0.saturating_sub(self.plan.end.0).div_ceil(1000);
-        first.plan.sleep(Millis::from_s(busy_s + SETTLING_S));
-        self.extensions = first.followed_by_candidates(run.trial.world(), diagnosis);
+        prefix.plan.sleep(Millis::from_s(busy_s + SETTLING_S));
+        self.extensions = prefix.followed_by_candidates(run.trial.world(), diagnosis);
         self.extensions
             .retain(|it| !it.has(|step| matches!(step, Step::Set(Setting::PartialCoverage, _))));
         self.extensions.arrange_by(Remedy::risk);
@@ -256,7 +256,7 @@ impl Remedies {
         let is_unsaved = |ix| {
             source == Source::Project && world.server(ix).is_some_and(|it| !it.config.appendonly)
         };
-        let nothing = Remedy {
+        let empty_remedy = Remedy {
             id: 0,
             steps: Vec::new(),
             outcome: None,
@@ -275,7 +275,7 @@ impl Remedies {
             is_like_waiting: false,
             extensions: Vec::new(),
         };
-        let list = nothing.followed_by_candidates(world, &diagnosis);
+        let list = empty_remedy.followed_by_candidates(world, &diagnosis);
         let is_small = world.spec().containers.len() <= SMALL_CLUSTER;
         let (seeds, max_combined) = if is_small { (4, 16) } else { (2, 6) };
         Remedies {
@@ -304,18 +304,18 @@ impl Remedies {
     /// Simulates at most `events` events in one copy. Returns whether the list has changed.
     #[inline(never)]
     pub fn advance(&mut self, events: u32) -> bool {
-        let mut all = self.list.iter_mut().chain(&mut self.combined);
-        let Some(remedy) = all.find(|it| it.outcome.is_none()) else { return false };
+        let mut remedies = self.list.iter_mut().chain(&mut self.combined);
+        let Some(remedy) = remedies.find(|it| it.outcome.is_none()) else { return false };
         let baseline =
             self.baseline.get_or_insert_with(|| Baseline::new(self.world.clone(), remedy.source));
         let seed = self.partial.as_ref().map_or(0, |it| it.runs);
         let run =
             self.run.get_or_insert_with(|| Run::new(baseline.world.clone(), &remedy.plan, seed));
-        let Some(after) = run.advance(&remedy.plan, events) else { return false };
-        let mut outcome = Outcome::of(baseline, &remedy.steps, run, [&self.diagnosis, &after]);
+        let Some(end_diagnosis) = run.advance(&remedy.plan, events) else { return false };
+        let mut outcome = Outcome::of(baseline, &remedy.steps, run, [&self.diagnosis, &end_diagnosis]);
         match self.partial.take() {
             Some(earlier) => outcome = earlier.merge(outcome),
-            None => remedy.prepare_extensions(run, &after),
+            None => remedy.prepare_extensions(run, &end_diagnosis),
         }
         self.run = None;
         // If no run has restored service, more seeds could not make the remedy advisable.
@@ -326,7 +326,7 @@ impl Remedies {
         }
         remedy.outcome = Some(outcome);
         let is_listed = !remedy.is_combined;
-        if all.next().is_none() {
+        if remedies.next().is_none() {
             match self.next_combined() {
                 Some(next) => self.combined.push(next),
                 None => self.finish(),
@@ -366,8 +366,8 @@ impl Remedies {
         if self.max_combined <= self.combined.len() {
             return None;
         }
-        let all: Vec<&Remedy> = self.list.iter().chain(&self.combined).collect();
-        let complete = all.iter().filter(|it| it.restores() && it.remaining_causes().is_empty());
+        let tried: Vec<&Remedy> = self.list.iter().chain(&self.combined).collect();
+        let complete = tried.iter().filter(|it| it.restores() && it.remaining_causes().is_empty());
         // A listing counts its loss in shards, so starting a server that may lack a few keys counts as much as
         // abandoning all keys of its shard. The second value breaks that tie against abandoning them.
         let harm =
@@ -376,13 +376,13 @@ impl Remedies {
         // Of the remedies that leave the same causes, only the simplest is extended.
         let effort = |it: &Remedy| (it.loss(), it.steps.len(), it.risk(), it.id);
         let is_simplest = |it: &Remedy| {
-            all.iter().all(|other| {
+            tried.iter().all(|other| {
                 other.remaining_causes() != it.remaining_causes() || effort(it) <= effort(other)
             })
         };
         let has_changed = |it: &Remedy| !self.diagnosis.causes().eq(it.remaining_causes());
-        let open = all.iter().filter(|it| !it.extensions.is_empty() && harm(it) < least_harm);
-        let id = open
+        let extendable = tried.iter().filter(|it| !it.extensions.is_empty() && harm(it) < least_harm);
+        let id = extendable
             .filter(|it| is_simplest(it) && has_changed(it))
             .min_by_key(|it| {
                 (it.has(|step| matches!(step, Step::Wait)), it.remaining_causes().len(), effort(it))
@@ -398,13 +398,13 @@ impl Remedies {
         self.list.extend(combined.filter(|it| Some(it.rank()) < best));
         self.list.arrange_by(Remedy::rank);
         self.list.iter_mut().for_each(|it| it.extensions.clear());
-        let failed = |step: fn(&Step) -> bool| {
+        let position_of_failed = |step: fn(&Step) -> bool| {
             let is_down = |it: &Outcome| it.service == Recovery::Down && it.loss() == 0;
             self.list.iter().position(|it| it.has(step) && it.outcome.as_ref().is_some_and(is_down))
         };
         if let (Some(force), Some(wait)) = (
-            failed(|step| matches!(step, Step::Force(_))),
-            failed(|step| matches!(step, Step::Wait)),
+            position_of_failed(|step| matches!(step, Step::Force(_))),
+            position_of_failed(|step| matches!(step, Step::Wait)),
         ) && self.list[force].remaining_causes().first()
             == self.list[wait].remaining_causes().first()
         {
@@ -434,18 +434,18 @@ fn doubtful_replicas(world: &World, diagnosis: &Diagnosis, source: Source) -> Ve
         | Cause::WrongCredentials { replicas, .. } => replicas.clone(),
         _ => Vec::new(),
     };
-    let mut all: Vec<ContainerIx> = diagnosis.causes().flat_map(replicas).collect();
+    let mut doubtful: Vec<ContainerIx> = diagnosis.causes().flat_map(replicas).collect();
     let may_be_ahead = |ix: &ContainerIx| {
         candidates::has_no_address(world, *ix) || !has_majority && is_saved(world, *ix)
     };
     for master in world.container_ixs().filter(may_be_ahead) {
-        let more = candidates::select(&replicas_of(world, master), &|ix| !all.contains(&ix));
-        all.extend(more);
+        let more = candidates::select(&replicas_of(world, master), &|ix| !doubtful.contains(&ix));
+        doubtful.extend(more);
     }
     let is_behind = |ix: &ContainerIx| {
         world.spec().container(*ix).is_some_and(|it| ListedServer::of(it).is_behind)
     };
-    let behind = world.container_ixs().filter(|ix| is_behind(ix) && !all.contains(ix));
-    all.extend(Vec::from_iter(behind));
-    if source == Source::Listing { all } else { Vec::new() }
+    let behind = world.container_ixs().filter(|ix| is_behind(ix) && !doubtful.contains(ix));
+    doubtful.extend(Vec::from_iter(behind));
+    if source == Source::Listing { all: doubtful } else { Vec::new() }
 }

@@ -48,7 +48,7 @@ pub struct Outcome {
     pub keys: Vec<(Slot, KeyCounts)>,
     /// The sum of `keys`.
     pub total: KeyCounts,
-    /// The owners and answers at the end of the first copy.
+    /// The owners and statuses of the slots at the end of the first copy.
     pub slots: SlotAvailability,
     /// The causes that remain, in the first copy that has any.
     pub remaining: Vec<Cause>,
@@ -150,10 +150,10 @@ impl Outcome {
 fn may_rejoin(world: &World, steps: &[Step], after: &Diagnosis) -> bool {
     let owners = world.availability().owners();
     let masters = world.nodes().filter(|(_, node)| !node.cluster().is_replica());
-    let mut empty = masters.map(|(ix, _)| ix).filter(|ix| !owners.contains(ix));
+    let mut empty_masters = masters.map(|(ix, _)| ix).filter(|ix| !owners.contains(ix));
     after.is_down
         && after.causes().all(|cause| matches!(cause, Cause::TooFewReplicas { .. }))
-        && empty.any(|ix| steps.iter().any(|step| step.starts(ix)))
+        && empty_masters.any(|ix| steps.iter().any(|step| step.starts(ix)))
 }
 
 fn common_cause(a: LossCause, b: LossCause) -> LossCause {
@@ -190,14 +190,15 @@ fn election_races_validity(
     let is_near_limit = nodes().any(|node| {
         let (config, age) = (node.config(), node.replication().data_age_ms(world.now()));
         let timeout = config.cluster_node_timeout.0;
-        let left = (config.max_data_age().0 + timeout).checked_sub(age);
-        config.replica_validity_factor != 0 && left.is_some_and(|it| it < timeouts * timeout + 2000)
+        let remaining_ms = (config.max_data_age().0 + timeout).checked_sub(age);
+        config.replica_validity_factor != 0 && remaining_ms.is_some_and(|it| it < timeouts * timeout + 2000)
     });
     is_near_limit
         && !steps.iter().any(|step| matches!(step, Step::Set(Setting::AllowStale, _)))
         && after.causes().all(|cause| !after.is_down || matches!(cause, Cause::StaleReplica { .. }))
 }
 
+/// The former replicas that own slots now, although no step promoted them.
 fn elected(baseline: &Baseline, steps: &[Step], slots: &SlotAvailability) -> Vec<ContainerIx> {
     let is_promoted = |ix| {
         steps

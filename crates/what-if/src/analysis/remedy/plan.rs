@@ -141,6 +141,7 @@ impl Plan {
         self.send_as(world, nodes, words, texts(words));
     }
 
+    /// Sends `words` to the nodes, and shows the command as `shown` in its shell line.
     fn send_as(&mut self, world: &World, nodes: &[ContainerIx], words: &[&str], shown: Vec<Word>) {
         self.actions.extend(nodes.iter().map(|ix| (self.end, command(world, *ix, words))));
         self.lines.push(Line::Cli(nodes.iter().map(|ix| target(world, *ix)).collect(), shown));
@@ -152,8 +153,8 @@ impl Plan {
 
     /// Sets a directive on those nodes that have another value.
     fn change(&mut self, world: &World, nodes: &[ContainerIx], [name, value]: [&str; 2]) {
-        let present = |ix| world.node(ix)?.config().get(name);
-        let nodes = select(nodes, &|ix| present(ix).unwrap_or_default() != value);
+        let current_value = |ix| world.node(ix)?.config().get(name);
+        let nodes = select(nodes, &|ix| current_value(ix).unwrap_or_default() != value);
         self.set(world, &nodes, [name, value]);
     }
 
@@ -290,10 +291,10 @@ impl Plan {
     /// Assigns slots to a master and bumps its epoch, so that nodes which still know an earlier owner accept the
     /// change.
     fn add_slots(&mut self, world: &World, master: ContainerIx, slots: &SlotSet) {
-        let ends = slots.ranges().into_iter().flat_map(|(first, last)| [first, last]);
-        let ends: Vec<String> = ends.map(|slot| slot.to_string()).collect();
+        let range_ends = slots.ranges().into_iter().flat_map(|(first, last)| [first, last]);
+        let range_ends: Vec<String> = range_ends.map(|slot| slot.to_string()).collect();
         let mut words = vec!["CLUSTER", "ADDSLOTSRANGE"];
-        words.extend(ends.iter().map(String::as_str));
+        words.extend(range_ends.iter().map(String::as_str));
         self.send(world, &[master], &words);
         self.send(world, &[master], &["CLUSTER", "BUMPEPOCH"]);
     }
@@ -317,6 +318,7 @@ fn masters(world: &World) -> Vec<ContainerIx> {
     })
 }
 
+/// The running master with the fewest slots, if possible one that is not cut off.
 fn smallest_master(world: &World) -> Option<ContainerIx> {
     let cut_off = world.availability().cut_off;
     let size = |ix| world.node(ix).map(|node| node.cluster().me().slots().len());

@@ -26,7 +26,7 @@ pub(super) struct Run {
     limit: Millis,
     /// When the last outage ended.
     pub(super) last_down: Millis,
-    /// When a slot's owner, or the answer that it gives to clients, last changed.
+    /// When a slot's owner, or its status for clients, last changed.
     pub(super) last_change: Millis,
     changes: u64,
 }

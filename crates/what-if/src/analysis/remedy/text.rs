@@ -19,13 +19,13 @@ fn attribute(lang: Lang, id: &str, part: &str, args: &[(&str, Arg)]) -> String {
 
 /// An attribute of a message, with the names and the number of `nodes` as its arguments.
 fn attribute_with_nodes(
-    wording: DiagnosisFormatter<'_>,
+    formatter: DiagnosisFormatter<'_>,
     id: &str,
     name: &str,
     nodes: &[ContainerIx],
 ) -> String {
-    let args = [("nodes", wording.names(nodes).into()), ("count", nodes.len().into())];
-    attribute(wording.lang, id, name, &args)
+    let args = [("nodes", formatter.names(nodes).into()), ("count", nodes.len().into())];
+    attribute(formatter.lang, id, name, &args)
 }
 
 fn count(name: &str, count: u32) -> (&str, Arg) {
@@ -59,13 +59,13 @@ impl Remedy {
             )
         };
         // Every English title begins with a verb.
-        let then = |first: String, mut next: String| {
+        let join_titles = |first: String, mut next: String| {
             if let (Lang::En, Some(initial)) = (lang, next.get_mut(..1)) {
                 initial.make_ascii_lowercase();
             }
             text(lang, "remedy-title", &[("first", first.into()), ("next", next.into())])
         };
-        self.steps.iter().map(title).reduce(then).unwrap_or_default()
+        self.steps.iter().map(title).reduce(join_titles).unwrap_or_default()
     }
 
     /// The result in a few words: `Loses 196 keys`.
@@ -112,68 +112,68 @@ impl Remedy {
     /// Like `detail`, but names the `known` causes only briefly, because the reader has just seen them.
     fn detail_without(&self, lang: Lang, names: Names<'_>, known: &[&Cause]) -> String {
         let Some(outcome) = &self.outcome else { return String::new() };
-        let wording = DiagnosisFormatter { lang, name: names };
+        let formatter = DiagnosisFormatter { lang, name: names };
         if outcome.may_rejoin && outcome.loss() == 0 {
             return word(lang, "remedy-service.may-rejoin");
         }
-        let mut all = Vec::from_iter(self.service_text(lang, outcome));
-        all.extend(outcome.remaining.first().map(|cause| match cause {
+        let mut sentences = Vec::from_iter(self.service_text(lang, outcome));
+        sentences.extend(outcome.remaining.first().map(|cause| match cause {
             Cause::NoMajority { masters, .. }
                 if self.has(|step| matches!(step, Step::Force(_))) =>
             {
                 text(lang, "remedy-needs-votes", &[("count", (masters / 2 + 1).into())])
             }
             _ if known.contains(&cause) => {
-                text(lang, "remedy-remains", &[("cause", wording.title(cause).into())])
+                text(lang, "remedy-remains", &[("cause", formatter.title(cause).into())])
             }
-            _ => wording.cause(cause),
+            _ => formatter.cause(cause),
         }));
-        all.extend(self.loss_text(wording, outcome));
+        sentences.extend(self.loss_text(formatter, outcome));
         for step in self.steps.iter().filter(|_| self.restores()) {
             let has_cost = match step {
                 Step::Takeover(_) => self.source != Source::Listing,
                 Step::Forget(_) => self.source != Source::Listing && 0 < outcome.loss(),
                 _ => matches!(step, Step::Set(Setting::AllowStale | Setting::NoMinReplicas, _)),
             };
-            all.extend(has_cost.then(|| {
-                attribute_with_nodes(wording, "remedy-cost", step.name(), &self.replaced)
+            sentences.extend(has_cost.then(|| {
+                attribute_with_nodes(formatter, "remedy-cost", step.name(), &self.replaced)
             }));
         }
-        let sets =
+        let is_setting =
             |it: &Step| matches!(it, Step::Set(..) | Step::MasterAuth(_) | Step::ResetAddress(_));
-        if self.restores() && self.steps.iter().any(sets) {
-            all.push(word(lang, "remedy-cost"));
+        if self.restores() && self.steps.iter().any(is_setting) {
+            sentences.push(word(lang, "remedy-cost"));
         }
-        all.join(" ")
+        sentences.join(" ")
     }
 
     fn service_text(&self, lang: Lang, outcome: &Outcome) -> Option<String> {
-        let say = |name, args: &[(&str, Arg)]| Some(attribute(lang, "remedy-service", name, args));
+        let sentence = |name, args: &[(&str, Arg)]| Some(attribute(lang, "remedy-service", name, args));
         match outcome.service {
             Recovery::Restored { .. } if !self.restores() => None,
             Recovery::Restored { after: Millis(0) } => Some(word(lang, "remedy-service")),
             Recovery::Restored { after } => {
                 let keys = outcome.total.served;
                 let name = if 1 < keys && keys == outcome.total.total() { "keys" } else { "slots" };
-                say(name, &[count("keys", keys), ("time", seconds(lang, after).into())])
+                sentence(name, &[count("keys", keys), ("time", seconds(lang, after).into())])
             }
             Recovery::Partial { slots } if slots < Slot::COUNT.into() => {
-                say("partial", &[count("slots", slots)])
+                sentence("partial", &[count("slots", slots)])
             }
             Recovery::Uncertain { restored, runs } => {
-                say("uncertain", &[count("restored", restored), count("runs", runs)])
+                sentence("uncertain", &[count("restored", restored), count("runs", runs)])
             }
             Recovery::Partial { .. } | Recovery::Down => None,
         }
     }
 
-    fn loss_text(&self, wording: DiagnosisFormatter<'_>, outcome: &Outcome) -> Option<String> {
+    fn loss_text(&self, formatter: DiagnosisFormatter<'_>, outcome: &Outcome) -> Option<String> {
         let is_uncertain = matches!(outcome.service, Recovery::Uncertain { .. });
         let (shards, replicas) = (&outcome.lost_shards, self.promoted_doubtful_replicas());
         let unsaved = self.started_unsaved_masters();
         let name = match (self.source, outcome.loss_cause) {
             _ if outcome.loss() == 0 && !unsaved.is_empty() => {
-                return Some(attribute_with_nodes(wording, "remedy-loss", "unsaved", &unsaved));
+                return Some(attribute_with_nodes(formatter, "remedy-loss", "unsaved", &unsaved));
             }
             _ if outcome.loss() == 0
                 && is_uncertain
@@ -183,11 +183,11 @@ impl Remedy {
             }
             _ if outcome.loss() == 0 && self.restores() && 0 < outcome.total.lost => {
                 let args = [count("keys", outcome.total.lost)];
-                return Some(attribute(wording.lang, "remedy-loss", "earlier", &args));
+                return Some(attribute(formatter.lang, "remedy-loss", "earlier", &args));
             }
             _ if outcome.loss() == 0 => {
                 return (!replicas.is_empty())
-                    .then(|| attribute_with_nodes(wording, "remedy-loss", "doubtful", &replicas));
+                    .then(|| attribute_with_nodes(formatter, "remedy-loss", "doubtful", &replicas));
             }
             (Source::Listing, _)
                 if shards.iter().all(|ix| self.steps.iter().any(|it| it.starts(*ix))) =>
@@ -196,12 +196,12 @@ impl Remedy {
             }
             // A replica that has not synced since its start may have loaded its own files.
             (Source::Listing, Some(LossCause::PromotedReplica)) if !replicas.is_empty() => {
-                return Some(attribute_with_nodes(wording, "remedy-loss", "doubtful", &replicas));
+                return Some(attribute_with_nodes(formatter, "remedy-loss", "doubtful", &replicas));
             }
             (Source::Listing, _) => "data",
             _ if is_uncertain => "at-most",
             (_, None) => {
-                return Some(text(wording.lang, "remedy-loss", &[count("keys", outcome.loss())]));
+                return Some(text(formatter.lang, "remedy-loss", &[count("keys", outcome.loss())]));
             }
             _ if !self.restores() => "keys",
             (_, Some(LossCause::EmptyCopied)) => "empty-copied",
@@ -210,9 +210,9 @@ impl Remedy {
             (_, Some(LossCause::PromotedReplica)) => "replica",
             (_, Some(LossCause::Other)) => "keys",
         };
-        let nodes = ("nodes", wording.names(shards).into());
+        let nodes = ("nodes", formatter.names(shards).into());
         let args = [nodes, ("count", shards.len().into()), count("keys", outcome.loss())];
-        Some(attribute(wording.lang, "remedy-loss", name, &args))
+        Some(attribute(formatter.lang, "remedy-loss", name, &args))
     }
 
     /// For a listing: the assumptions behind the result that the listing does not show, and what happens if they are
@@ -221,27 +221,27 @@ impl Remedy {
         let Some(outcome) = self.outcome.as_ref().filter(|_| self.source == Source::Listing) else {
             return Vec::new();
         };
-        let wording = DiagnosisFormatter { lang, name: names };
-        let say = |name: &str, nodes: &[ContainerIx]| {
-            attribute_with_nodes(wording, "remedy-assumes", name, nodes)
+        let formatter = DiagnosisFormatter { lang, name: names };
+        let assumption = |name: &str, nodes: &[ContainerIx]| {
+            attribute_with_nodes(formatter, "remedy-assumes", name, nodes)
         };
-        let (mut all, mut promoted) = (Vec::new(), outcome.elected.clone());
+        let (mut sentences, mut promoted) = (Vec::new(), outcome.elected.clone());
         for step in &self.steps {
             let nodes = step.nodes().unwrap_or_default();
             match step {
                 Step::Force(_) if outcome.service == Recovery::Down => {}
                 Step::Takeover(_) | Step::Force(_) => {
-                    all.push(say(step.name(), &self.replaced));
+                    sentences.push(assumption(step.name(), &self.replaced));
                     promoted.extend(nodes);
                 }
-                Step::Start(_) | Step::Restart(_) => all.push(say("start", nodes)),
-                Step::Wait if !outcome.is_restored() => all.push(word(lang, "remedy-assumes")),
+                Step::Start(_) | Step::Restart(_) => sentences.push(assumption("start", nodes)),
+                Step::Wait if !outcome.is_restored() => sentences.push(word(lang, "remedy-assumes")),
                 Step::MasterAuth(_)
                 | Step::Meet(_)
                 | Step::Fix
                 | Step::CloseSlots(_)
                 | Step::AddSlots
-                | Step::Forget(_) => all.push(say(step.name(), nodes)),
+                | Step::Forget(_) => sentences.push(assumption(step.name(), nodes)),
                 Step::Wait
                 | Step::Resume(_)
                 | Step::Heal
@@ -252,14 +252,14 @@ impl Remedy {
         }
         promoted.retain(|ix| !self.doubtful_replicas.contains(ix));
         if !promoted.is_empty() && outcome.loss_cause != Some(LossCause::PromotedReplica) {
-            all.push(say("in-sync", &promoted));
+            sentences.push(assumption("in-sync", &promoted));
         }
         if !outcome.elected.is_empty()
             && !self.has(|step| matches!(step, Step::Set(Setting::AllowStale, _)))
         {
-            all.push(say("eligible", &outcome.elected));
+            sentences.push(assumption("eligible", &outcome.elected));
         }
-        all
+        sentences
     }
 
     fn json(&self, lang: Lang, names: Names<'_>, shell: &Shell<'_>) -> Option<Value> {

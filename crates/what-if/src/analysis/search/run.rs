@@ -83,9 +83,9 @@ pub(in crate::analysis) fn shrink(
 /// The run of a schedule, for replay.
 pub(super) fn record(cluster: &Cluster, seed: u64, goal: &Goal, schedule: &Schedule) -> Recording {
     let mut copy = Simulation::settled(cluster, seed);
-    let zero = copy.world.now();
+    let clock_origin = copy.world.now();
     play(cluster, &mut copy, goal, schedule);
-    copy.recording(cluster, zero)
+    copy.recording(cluster, clock_origin)
 }
 
 /// When and how the schedule reaches the goal, if it does.
@@ -97,40 +97,40 @@ fn play(
 ) -> Option<(Millis, Finding)> {
     let start = copy.world.now();
     let mut watcher = Watcher::new(cluster, copy, goal);
-    let found = |at: Time, finding| Some((at.since(start), finding));
+    let with_time = |at: Time, finding| Some((at.since(start), finding));
     for (at, step) in schedule::steps(cluster, &watcher.copy.world, schedule) {
         while watcher.copy.world.now() < start + at {
             if let Some(finding) =
                 watcher.advance((start + at).min(watcher.copy.world.now() + TICK))
             {
-                return found(watcher.copy.world.now(), finding);
+                return with_time(watcher.copy.world.now(), finding);
             }
         }
         watcher.apply_step(step);
     }
-    let mut calm_since = watcher.copy.world.now();
-    let deadline = calm_since + Millis(3 * cluster.node_timeout().0 + 20_000);
-    while watcher.copy.world.now() < deadline.min(calm_since + HEALTHY_TIME) {
+    let mut healthy_since = watcher.copy.world.now();
+    let deadline = healthy_since + Millis(3 * cluster.node_timeout().0 + 20_000);
+    while watcher.copy.world.now() < deadline.min(healthy_since + HEALTHY_TIME) {
         if let Some(finding) = watcher.advance(watcher.copy.world.now() + TICK) {
-            return found(watcher.copy.world.now(), finding);
+            return with_time(watcher.copy.world.now(), finding);
         }
         let world = &watcher.copy.world;
         if world.is_syncing()
             || two_masters(world).is_some()
             || 0 < unserved(world, &world.availability())
         {
-            calm_since = world.now();
+            healthy_since = world.now();
         }
     }
     if *goal == Goal::DuplicateWrite {
         let world = &watcher.copy.world;
         let count = application::calls(world).filter(|call| call.is_duplicated()).count();
-        return found(world.now(), Finding::Duplicates(count as u32)).filter(|_| 0 < count);
+        return with_time(world.now(), Finding::Duplicates(count as u32)).filter(|_| 0 < count);
     }
     let lost = lost_writes(&watcher.copy.world, &[])
         .filter(|lost| *goal == Goal::LostWrite && 0 < *lost)?;
     let has_lost_data = data::is_any_lost(&watcher.copy.world, &watcher.copy.keys, &[]);
-    found(
+    with_time(
         watcher.copy.world.now(),
         if has_lost_data { Finding::LostData(lost) } else { Finding::LostWrites(lost) },
     )
@@ -177,7 +177,7 @@ impl<'a> Watcher<'a> {
             Step::Act(action) => _ = self.copy.apply_action(action, &mut self.log),
             Step::Connect(node, action) => {
                 let client =
-                    self.copy.apply_action(action, &mut self.log).and_then(|done| done.client);
+                    self.copy.apply_action(action, &mut self.log).and_then(|applied| applied.client);
                 self.terminals.extend(client.map(|client| (node, client)));
             }
             Step::KillClients(node) => {
@@ -217,12 +217,12 @@ impl<'a> Watcher<'a> {
 
 /// A running master that claims a slot which a newer claim gives to another running master.
 fn two_masters(world: &World) -> Option<Finding> {
-    let service = world.availability();
-    let runs = |ix: &ContainerIx| world.state(*ix) == ContainerState::Running;
-    world.nodes().filter(|(ix, node)| runs(ix) && node.cluster().me().is_master()).find_map(
+    let availability = world.availability();
+    let is_running = |ix: &ContainerIx| world.state(*ix) == ContainerState::Running;
+    world.nodes().filter(|(ix, node)| is_running(ix) && node.cluster().me().is_master()).find_map(
         |(old, node)| {
             let slot = node.cluster().me().slots().iter().next()?;
-            let new = service.of(slot).owner.filter(|new| *new != old && runs(new))?;
+            let new = availability.of(slot).owner.filter(|new| *new != old && is_running(new))?;
             Some(Finding::TwoMasters { slot: slot.number(), nodes: [old, new] })
         },
     )

@@ -56,14 +56,14 @@ impl SearchFault {
 
     /// The search's name for a fault's name or alias. Any other word is returned as it is.
     pub fn own_name(word: &str) -> &str {
-        let own = match FaultKind::named(word.trim()) {
+        let fault = match FaultKind::named(word.trim()) {
             Some(FaultKind::Kill) => SearchFault::Kill,
             Some(FaultKind::Restart | FaultKind::Crash) => SearchFault::Restart,
             Some(FaultKind::Freeze) => SearchFault::Pause,
             Some(FaultKind::CutOff) => SearchFault::Partition,
             _ => return word.trim(),
         };
-        own.name()
+        fault.name()
     }
 
     /// Parses comma-separated names. Their order does not matter.
@@ -121,8 +121,8 @@ pub(super) fn generate(cluster: &Cluster, kinds: &[SearchFault], rng: &mut Rng) 
     let masters: Vec<ContainerIx> = cluster.masters().map(|master| master.ix).collect();
     let master = pick(&masters, rng);
     let shard: Vec<ContainerIx> = [master].into_iter().chain(cluster.replicas(master)).collect();
-    let all: Vec<ContainerIx> = cluster.members.iter().map(|member| member.ix).collect();
-    let node = |rng: &mut Rng| pick(if rng.below(4) == 0 { &all } else { &shard }, rng);
+    let members: Vec<ContainerIx> = cluster.members.iter().map(|member| member.ix).collect();
+    let node = |rng: &mut Rng| pick(if rng.below(4) == 0 { &members } else { &shard }, rng);
     let timeout = cluster.node_timeout().0;
     // Shorter than any failure detection, or long enough for a failover. Multiples of 100 ms keep the printed steps
     // readable.
@@ -222,7 +222,7 @@ fn disconnect(
 
 /// The schedules that lack one event, or one node of a partition.
 pub(super) fn shrink_candidates(schedule: &Schedule) -> Vec<Schedule> {
-    let mut all: Vec<Schedule> = (0..schedule.len())
+    let mut candidates: Vec<Schedule> = (0..schedule.len())
         .rev()
         .map(|index| [&schedule[..index], &schedule[index + 1..]].concat())
         .collect();
@@ -234,8 +234,8 @@ pub(super) fn shrink_candidates(schedule: &Schedule) -> Vec<Schedule> {
                 *at,
                 Event::Partition([&nodes[..left_out], &nodes[left_out + 1..]].concat(), *span),
             );
-            all.push(candidate);
+            candidates.push(candidate);
         }
     }
-    all
+    candidates
 }

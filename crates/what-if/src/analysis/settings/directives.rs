@@ -46,15 +46,15 @@ pub fn configure(
         override_pasted(spec, &key, value);
         let is_left_out =
             is_per_node(&key) || key.starts_with("tls-") || has_module && name.contains('.');
-        let is_repeated = result.changed.iter().any(|(known, _)| *known == key);
+        let is_repeated = result.changed.iter().any(|(earlier_key, _)| *earlier_key == key);
         let is_simulated = !is_left_out
             && apply_if_simulated(spec, &name, value, is_repeated)
                 .map_err(|error| (index, error))?;
         if is_simulated {
             let adds_up = is_repeated && ["save", "client-output-buffer-limit"].contains(&&*key);
-            let sum = configs(spec).next().filter(|_| adds_up).and_then(|config| config.get(&key));
-            result.changed.retain(|(known, _)| *known != key);
-            result.changed.push((key, masked_line(&name, sum.as_deref().unwrap_or(value))));
+            let combined_value = configs(spec).next().filter(|_| adds_up).and_then(|config| config.get(&key));
+            result.changed.retain(|(earlier_key, _)| *earlier_key != key);
+            result.changed.push((key, masked_line(&name, combined_value.as_deref().unwrap_or(value))));
         } else if !result.ignored.contains(&name) {
             result.ignored.push(mask_name(&name));
         }

@@ -109,30 +109,30 @@ pub(crate) const fn function(
 }
 
 /// Marks a function that can be evaluated only at the present time.
-pub(crate) const fn present_only(word: CheckFunction) -> CheckFunction {
-    CheckFunction { supports_past: false, ..word }
+pub(crate) const fn present_only(base: CheckFunction) -> CheckFunction {
+    CheckFunction { supports_past: false, ..base }
 }
 
-pub(crate) const fn with_history(word: CheckFunction) -> CheckFunction {
-    CheckFunction { reads_history: true, ..word }
+pub(crate) const fn with_history(base: CheckFunction) -> CheckFunction {
+    CheckFunction { reads_history: true, ..base }
 }
 
-pub(crate) const fn with_node_arg(word: CheckFunction) -> CheckFunction {
-    CheckFunction { takes_node: true, ..word }
+pub(crate) const fn with_node_arg(base: CheckFunction) -> CheckFunction {
+    CheckFunction { takes_node: true, ..base }
 }
 
-pub(crate) const fn with_pattern_args(word: CheckFunction) -> CheckFunction {
-    CheckFunction { takes_patterns: true, ..word }
+pub(crate) const fn with_pattern_args(base: CheckFunction) -> CheckFunction {
+    CheckFunction { takes_patterns: true, ..base }
 }
 
-pub(crate) const fn with_result_name(kind: NameKind, word: CheckFunction) -> CheckFunction {
-    CheckFunction { result_name: Some(kind), ..word }
+pub(crate) const fn with_result_name(kind: NameKind, base: CheckFunction) -> CheckFunction {
+    CheckFunction { result_name: Some(kind), ..base }
 }
 
-pub(crate) const fn with_data_result(word: CheckFunction) -> CheckFunction {
-    CheckFunction { returns_data: true, ..word }
+pub(crate) const fn with_data_result(base: CheckFunction) -> CheckFunction {
+    CheckFunction { returns_data: true, ..base }
 }
 
-pub(crate) const fn one_of(values: &'static [&'static str], word: CheckFunction) -> CheckFunction {
-    CheckFunction { values, ..word }
+pub(crate) const fn one_of(values: &'static [&'static str], base: CheckFunction) -> CheckFunction {
+    CheckFunction { values, ..base }
 }

@@ -96,41 +96,41 @@ const ADMIN_COMMANDS: [(&str, &[&str]); 7] = [
 ];
 
 /// The faults and repairs. The page adjusts a network rule by lifting it and adding another, which is neither.
-fn interventions<'a>(seen: &CheckContext<'a>) -> Vec<&'a Action> {
-    let mut all: Vec<(Time, &Action)> = Vec::new();
-    for entry in seen.entries() {
+fn interventions<'a>(context: &CheckContext<'a>) -> Vec<&'a Action> {
+    let mut actions: Vec<(Time, &Action)> = Vec::new();
+    for entry in context.entries() {
         let Some(action) = entry.action().filter(|it| it.is_fault()) else { continue };
-        match (all.last().copied(), action) {
+        match (actions.last().copied(), action) {
             (Some((at, Action::RemoveRule(old))), Action::Rule(new))
                 if at == entry.at
                     && [(&new.from, &new.to), (&new.to, &new.from)]
                         .contains(&(&old.from, &old.to)) =>
             {
-                all.pop();
+                actions.pop();
             }
-            _ => all.push((entry.at, action)),
+            _ => actions.push((entry.at, action)),
         }
     }
-    all.into_iter().map(|(_, action)| action).collect()
+    actions.into_iter().map(|(_, action)| action).collect()
 }
 
 /// Counts each fault that is still in force. Faults that keep the same node down count once.
-fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
-    let all = interventions(seen);
+fn unrepaired_faults(context: &CheckContext<'_>) -> usize {
+    let actions = interventions(context);
     let (mut count, mut down, mut skewed) = (0, BTreeSet::new(), BTreeSet::new());
-    for (index, fault) in all.iter().enumerate().filter(|(_, it)| !is_repair(it)) {
-        let later = &all[index + 1..];
+    for (index, fault) in actions.iter().enumerate().filter(|(_, it)| !is_repair(it)) {
+        let later = &actions[index + 1..];
         count += usize::from(match fault {
             Action::Rule(rule) => {
                 !later.contains(&&Action::RemoveRule(rule.clone()))
                     && !later.contains(&&Action::Heal)
             }
             Action::Clock { node, .. } => {
-                seen.world.clock_offset(*node) != 0 && skewed.insert(*node)
+                context.world.clock_offset(*node) != 0 && skewed.insert(*node)
             }
             _ => {
                 let before = down.len();
-                down.extend(excluded_nodes(seen, fault, later));
+                down.extend(excluded_nodes(context, fault, later));
                 before < down.len()
             }
         });
@@ -139,7 +139,7 @@ fn unrepaired_faults(seen: &CheckContext<'_>) -> usize {
 }
 
 /// The nodes that a fault still keeps out of the cluster. A node without its disk never returns as itself.
-fn excluded_nodes(seen: &CheckContext<'_>, fault: &Action, later: &[&Action]) -> Vec<ContainerIx> {
+fn excluded_nodes(context: &CheckContext<'_>, fault: &Action, later: &[&Action]) -> Vec<ContainerIx> {
     use Action::*;
     let is_ended = |ix: ContainerIx| {
         later.contains(&&Start(ix))
@@ -147,14 +147,14 @@ fn excluded_nodes(seen: &CheckContext<'_>, fault: &Action, later: &[&Action]) ->
             || matches!(fault, Pause(_)) && later.contains(&&Resume(ix))
     };
     let is_back = |ix: &ContainerIx| {
-        let id = seen.world.node(*ix).map(|it| it.cluster().myself());
-        let doubts = |node: &Node| {
+        let id = context.world.node(*ix).map(|it| it.cluster().myself());
+        let suspects = |node: &Node| {
             let peer = id
                 .and_then(|id| node.cluster().find(&id))
                 .map(|it| node.cluster().peer(it).flags());
             peer.is_none_or(|it| it.has(Flags::PFAIL) || it.has(Flags::FAIL))
         };
-        id.is_some() && seen.world.nodes().any(|(other, node)| other != *ix && !doubts(node))
+        id.is_some() && context.world.nodes().any(|(other, node)| other != *ix && !suspects(node))
     };
     match fault {
         Kill(ix)
@@ -167,12 +167,12 @@ fn excluded_nodes(seen: &CheckContext<'_>, fault: &Action, later: &[&Action]) ->
             [*ix].into_iter().filter(|it| !is_ended(*it)).collect()
         }
         // A host can have containers that have never run.
-        LosePower(all) => all
+        LosePower(nodes) => nodes
             .iter()
             .copied()
-            .filter(|it| !is_ended(*it) && seen.world.node_id(*it).is_some())
+            .filter(|it| !is_ended(*it) && context.world.node_id(*it).is_some())
             .collect(),
-        Restart(ix) => [*ix].into_iter().filter(|it| seen.world.node(*it).is_none()).collect(),
+        Restart(ix) => [*ix].into_iter().filter(|it| context.world.node(*it).is_none()).collect(),
         NewAddress(it) => {
             it.nodes.iter().copied().filter(|ix| !it.keeps_disk || !is_back(ix)).collect()
         }
@@ -199,34 +199,34 @@ fn is_repair(action: &Action) -> bool {
 }
 
 fn is_admin_command(words: &[impl AsRef<[u8]>]) -> bool {
-    let is = |index: usize, name: &str| {
+    let has_word = |index: usize, name: &str| {
         words.get(index).is_some_and(|it| it.as_ref().eq_ignore_ascii_case(name.as_bytes()))
     };
     ADMIN_COMMANDS.iter().any(|(name, subcommands)| {
-        is(0, name) && (subcommands.is_empty() || subcommands.iter().any(|it| is(1, it)))
+        has_word(0, name) && (subcommands.is_empty() || subcommands.iter().any(|it| has_word(1, it)))
     })
 }
 
-fn admin_commands(seen: &CheckContext<'_>) -> usize {
+fn admin_commands(context: &CheckContext<'_>) -> usize {
     let mut calls = Vec::new();
-    let sent = seen.world.history().operations().filter(|it| {
-        seen.includes(it, Some(it.started_at))
+    let sent = context.world.history().operations().filter(|it| {
+        context.includes(it, Some(it.started_at))
             && !matches!(it.outcome, Outcome::Rejected | Outcome::Cancelled)
             && is_admin_command(&it.command[..])
             && (it.kind != ClientKind::ClusterManager || begins_call(&mut calls, it))
     });
-    let facts = seen.entries().filter_map(Entry::server_event);
-    let failovers = facts.filter(|it| matches!(it, ServerEvent::ManualRequested { .. }));
-    sent.count() + failovers.count() + new_masters(seen, ReplicaReason::Command)
+    let events = context.entries().filter_map(Entry::server_event);
+    let failovers = events.filter(|it| matches!(it, ServerEvent::ManualRequested { .. }));
+    sent.count() + failovers.count() + new_masters(context, ReplicaReason::Command)
 }
 
 /// Whether `next` starts a new `--cluster call`, which counts once although it has an operation for each node. `calls`
 /// holds the operations of each client's latest call.
 fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool {
     let node = |it: &Operation| it.attempts.first().and_then(|attempt| attempt.node);
-    let mut own = calls.iter().filter(|it| it.client == next.client).peekable();
+    let mut latest_call = calls.iter().filter(|it| it.client == next.client).peekable();
     let is_new =
-        own.peek().is_none() || own.any(|it| it.command != next.command || node(it) == node(next));
+        latest_call.peek().is_none() || latest_call.any(|it| it.command != next.command || node(it) == node(next));
     if is_new {
         calls.retain(|it| it.client != next.client);
     }
@@ -234,14 +234,14 @@ fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool 
     is_new
 }
 
-fn is_stop(seen: &CheckContext<'_>, entry: &Entry) -> bool {
+fn is_stop(context: &CheckContext<'_>, entry: &Entry) -> bool {
     entry.exit_code().is_some()
-        && matches!(entry.source, EntrySource::Container(ix) if seen.world.server(ix).is_some())
+        && matches!(entry.source, EntrySource::Container(ix) if context.world.server(ix).is_some())
 }
 
-fn new_masters(seen: &CheckContext<'_>, reason: ReplicaReason) -> usize {
-    let facts = seen.entries().filter_map(Entry::server_event);
-    facts
+fn new_masters(context: &CheckContext<'_>, reason: ReplicaReason) -> usize {
+    let events = context.entries().filter_map(Entry::server_event);
+    events
         .filter(|it| matches!(it, ServerEvent::BecameReplica { why, .. } if *why == reason))
         .count()
 }

@@ -96,43 +96,43 @@ pub(super) const ROWS: &[CheckFunction] = &[
     ),
 ];
 
-fn in_state(seen: &CheckContext<'_>, state: KeyState) -> CheckValue {
-    CheckValue::Number(census_of(seen.world).total().of(state).into())
+fn in_state(context: &CheckContext<'_>, state: KeyState) -> CheckValue {
+    CheckValue::Number(census_of(context.world).total().of(state).into())
 }
 
-fn kept(seen: &CheckContext<'_>) -> CheckValue {
+fn kept(context: &CheckContext<'_>) -> CheckValue {
     // A write changes its key before the client gets the reply, so pending writes count too.
-    let operations = seen.world.history().operations().filter(|it| !is_command(it, "migrate"));
+    let operations = context.world.history().operations().filter(|it| !is_command(it, "migrate"));
     let applied = operations.flat_map(|it| &it.attempts).filter_map(|it| it.applied.as_ref());
     let written: BTreeSet<_> =
-        applied.filter(|it| seen.since < it.at).flat_map(|it| it.keys()).gather();
-    let existing = written.iter().filter_map(|key| find_key(seen.world, key));
+        applied.filter(|it| context.since < it.at).flat_map(|it| it.keys()).gather();
+    let existing = written.iter().filter_map(|key| find_key(context.world, key));
     let changed = existing.filter(|it| it.status.state != KeyState::Lost).count();
-    number((census_of(seen.world).total().existing() as usize).saturating_sub(changed))
+    number((census_of(context.world).total().existing() as usize).saturating_sub(changed))
 }
 
 /// The keys in each owner's slots. Unlike `DBSIZE`, this does not fall when a master is down or a slot is half moved.
-fn keys_by_owner(seen: &CheckContext<'_>) -> Vec<(usize, ContainerIx)> {
-    let census = census_of(seen.world);
+fn keys_by_owner(context: &CheckContext<'_>) -> Vec<(usize, ContainerIx)> {
+    let census = census_of(context.world);
     let keys = |owner| {
-        let spans = seen.spans().filter(|it| it.owner == Some(owner));
+        let spans = context.spans().filter(|it| it.owner == Some(owner));
         spans.map(|it| census.range(it.first, it.last).existing() as usize).sum()
     };
-    seen.owners().into_iter().map(|owner| (keys(owner), owner)).collect()
+    context.owners().into_iter().map(|owner| (keys(owner), owner)).collect()
 }
 
-fn slot_spread(seen: &CheckContext<'_>) -> CheckValue {
+fn slot_spread(context: &CheckContext<'_>) -> CheckValue {
     let slots =
-        |owner| seen.spans().filter(|it| it.owner == Some(owner)).map(|it| it.count()).sum();
-    let counts: Vec<u32> = seen.owners().into_iter().map(slots).collect();
+        |owner| context.spans().filter(|it| it.owner == Some(owner)).map(|it| it.count()).sum();
+    let counts: Vec<u32> = context.owners().into_iter().map(slots).collect();
     let range = counts.iter().max().zip(counts.iter().min());
     range.map_or(NO_VALUE, |(max, min)| CheckValue::Number((max - min).into()))
 }
 
-fn slot_moves(seen: &CheckContext<'_>) -> CheckValue {
-    let after = |time| seen.service_history.partition_point(|(at, _)| *at <= time);
-    let services = seen.service_history.get(after(seen.since).saturating_sub(1)..after(seen.now));
-    number(services.unwrap_or_default().windows(2).map(|it| reassigned(&it[0].1, &it[1].1)).sum())
+fn slot_moves(context: &CheckContext<'_>) -> CheckValue {
+    let index_after = |time| context.service_history.partition_point(|(at, _)| *at <= time);
+    let history = context.service_history.get(index_after(context.since).saturating_sub(1)..index_after(context.now));
+    number(history.unwrap_or_default().windows(2).map(|it| reassigned(&it[0].1, &it[1].1)).sum())
 }
 
 /// How many slots have a new owner.

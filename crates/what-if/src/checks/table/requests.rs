@@ -98,9 +98,9 @@ enum Value {
 }
 
 /// For each stale read, how long before it the value was overwritten, in microseconds.
-fn stale_ages(seen: &CheckContext<'_>) -> Vec<u64> {
+fn stale_ages(context: &CheckContext<'_>) -> Vec<u64> {
     let mut reads = Vec::new();
-    for (read, reply) in seen.results() {
+    for (read, reply) in context.results() {
         let values = match reply {
             Reply::Array(values) if is_command(read, "mget") => values.as_slice(),
             _ if is_command(read, "get") => std::slice::from_ref(reply),
@@ -115,11 +115,12 @@ fn stale_ages(seen: &CheckContext<'_>) -> Vec<u64> {
     let mut versions: BTreeMap<Bytes, Vec<Version>> =
         reads.iter().map(|(_, key, _)| (key.clone(), Vec::new())).gather();
     if !reads.is_empty() {
-        seen.world.history().writes().for_each(|write| add_versions(&mut versions, write));
+        context.world.history().writes().for_each(|write| add_versions(&mut versions, write));
     }
     reads.iter().filter_map(|(read, key, value)| age(&versions[key], read, value)).collect()
 }
 
+/// How long before `read` its value was overwritten, in microseconds; `None` if it was not stale.
 fn age(versions: &[Version], read: &Operation, value: &Value) -> Option<u64> {
     let earlier = versions.iter().rev().filter(|it| Some(it.applied_at) <= read.ended_at);
     let missed = earlier.take_while(|it| it.value != *value && it.value != Value::Unknown);
@@ -135,11 +136,11 @@ fn add_versions(versions: &mut BTreeMap<Bytes, Vec<Version>>, write: &Operation)
     let acknowledged_at = write.ended_at.filter(|_| write.outcome == Outcome::Acknowledged);
     for applied in write.attempts.iter().filter_map(|it| it.applied.as_ref()) {
         for key in applied.keys() {
-            let Some(own) = versions.get_mut(&key) else { continue };
+            let Some(key_versions) = versions.get_mut(&key) else { continue };
             let command = applied.commands.iter().rfind(|it| it[1..].contains(&key));
             let value = command.and_then(|it| value_after(&it[..], &key, write));
             let value = value.unwrap_or(Value::Unknown);
-            own.push(Version { applied_at: applied.at, acknowledged_at, value });
+            key_versions.push(Version { applied_at: applied.at, acknowledged_at, value });
         }
     }
 }

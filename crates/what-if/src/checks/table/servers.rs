@@ -53,9 +53,9 @@ pub(super) const ROWS: &[CheckFunction] = &[
     )),
 ];
 
-fn election_rank(seen: &CheckContext<'_>, name: &str) -> Option<u32> {
-    let replica = EntrySource::Container(seen.find(name)?);
-    seen.entries().rev().filter(|it| it.source == replica).find_map(|it| {
+fn election_rank(context: &CheckContext<'_>, name: &str) -> Option<u32> {
+    let replica = EntrySource::Container(context.find(name)?);
+    context.entries().rev().filter(|it| it.source == replica).find_map(|it| {
         match it.server_event()? {
             ServerEvent::ElectionScheduled { rank, .. } | ServerEvent::RankUpdated { rank, .. } => {
                 Some(*rank)
@@ -65,15 +65,15 @@ fn election_rank(seen: &CheckContext<'_>, name: &str) -> Option<u32> {
     })
 }
 
-fn setting(seen: &CheckContext<'_>, name: &str) -> Option<String> {
-    let mut values = seen.world.nodes().map(|(_, node)| node.config().get(name));
+fn setting(context: &CheckContext<'_>, name: &str) -> Option<String> {
+    let mut values = context.world.nodes().map(|(_, node)| node.config().get(name));
     let first = values.next()?;
     if values.all(|it| it == first) { first } else { None }
 }
 
-fn lag(seen: &CheckContext<'_>, args: &[CheckValue]) -> Option<u64> {
-    let replica = seen.node(args)?;
+fn lag(context: &CheckContext<'_>, args: &[CheckValue]) -> Option<u64> {
+    let replica = context.node(args)?;
     let Some(master) = replica.cluster().my_master() else { return Some(0) };
-    let master = seen.world.node(seen.world.container_of_any_id(master)?)?;
+    let master = context.world.node(context.world.container_of_any_id(master)?)?;
     Some(master.replication().offset().saturating_sub(replica.replication().offset()))
 }

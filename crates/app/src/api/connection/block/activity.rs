@@ -45,52 +45,53 @@ pub(super) struct Activity<'a> {
 }
 
 impl<'a> Activity<'a> {
+    /// What the comparison needs to know of the line `text`: its Redis commands, errors and notes.
     pub(super) fn source(&self, text: &str, printed: &[String], lang: Lang) -> CommandInfo {
         let operations = self.operations(text.contains("--cluster call"));
-        let name = |operation: &&Operation| {
+        let command_name = |operation: &&Operation| {
             let words = operation.command.iter().take(2).map(|it| String::from_utf8_lossy(it));
             words.collect::<Vec<_>>().join(" ").to_ascii_lowercase()
         };
-        let mut source = CommandInfo {
+        let mut info = CommandInfo {
             text: text.to_owned(),
-            commands: operations.iter().map(name).collect(),
+            commands: operations.iter().map(command_name).collect(),
             has_keys: operations.iter().any(|it| !it.keys().is_empty()),
             errors: self.reply_errors(&operations),
             ..CommandInfo::default()
         };
-        if source.commands.is_empty() && source.has_word("--scan") {
-            source.commands.push("scan".to_owned());
+        if info.commands.is_empty() && info.has_word("--scan") {
+            info.commands.push("scan".to_owned());
         }
         for entry in self.log.iter().filter(|it| is_refused(self.run, it)) {
-            source.errors.extend(printed.first().cloned());
+            info.errors.extend(printed.first().cloned());
             if matches!(self.run.reply(entry), Some(ShellReply::Unknown(_))) {
-                source.notes.extend(printed.iter().skip(1).cloned());
+                info.notes.extend(printed.iter().skip(1).cloned());
             }
         }
         let output = self.output();
         for note in self.notes() {
             match note {
                 Note::Message { id, .. } if !FAILURE_NOTES.contains(&id.as_str()) => {
-                    source.is_skipped |= SKIPPED_NOTES.contains(&id.as_str());
+                    info.is_skipped |= SKIPPED_NOTES.contains(&id.as_str());
                 }
                 Note::Message { .. } | Note::NotSimulated(_) => {
-                    source.errors.push(note.localize(lang))
+                    info.errors.push(note.localize(lang))
                 }
             }
         }
-        let statuses = self.status_errors(&source, &output, lang);
-        source.errors.extend(statuses);
-        let is_tested = text.contains("||") || source.has_word("if,while,until");
-        if !is_tested && source.has_word("docker,redis-cli,valkey-cli") {
+        let statuses = self.status_errors(&info, &output, lang);
+        info.errors.extend(statuses);
+        let is_tested = text.contains("||") || info.has_word("if,while,until");
+        if !is_tested && info.has_word("docker,redis-cli,valkey-cli") {
             let stderr = output.iter().filter(|it| it.1 == OutputStream::Stderr).map(|it| &it.2);
             let is_error =
                 |line: &&String| STDERR_ERROR_PREFIXES.iter().any(|it| line.starts_with(it));
-            source.errors.extend(stderr.filter(is_error).cloned());
+            info.errors.extend(stderr.filter(is_error).cloned());
         }
-        for error in &mut source.errors {
+        for error in &mut info.errors {
             *error = crate::article::plain_line(error);
         }
-        source
+        info
     }
 
     /// The next expiry time of a key that the command `text` reads. `None` if it `failed` before it reached its keys.
@@ -124,11 +125,12 @@ impl<'a> Activity<'a> {
         self.run.branch_data().terminals.get(client).is_some() && !self.background.contains(&client)
     }
 
+    /// The command's operations, newest first. `is_call` includes those of `--cluster call`.
     fn operations(&self, is_call: bool) -> Vec<&'a Operation> {
         let Some(first) = self.log.first() else { return Vec::new() };
         let recent =
             self.run.world().history().operations().rev().take_while(|it| first.id <= it.after);
-        let own = recent.filter(|it| {
+        let sent = recent.filter(|it| {
             let is_typed = it.kind == ClientKind::RedisCli && !it.is_auxiliary
                 || it.kind == ClientKind::ClusterManager && is_call;
             // The log records the exit of a container's own program, but not of one within a script.
@@ -136,7 +138,7 @@ impl<'a> Activity<'a> {
                 && !self.is_own(it.client);
             is_typed && !is_job && !self.background.contains(&it.client)
         });
-        own.collect()
+        sent.collect()
     }
 
     /// The error messages of `operations`, which are ordered newest first. Operations that succeeded on a retry are
@@ -177,24 +179,24 @@ impl<'a> Activity<'a> {
     /// The errors of programs with a failing exit status: those within a script, or else the typed line itself.
     fn status_errors(
         &self,
-        source: &CommandInfo,
+        info: &CommandInfo,
         output: &[(Time, OutputStream, String)],
         lang: Lang,
     ) -> Vec<String> {
         let message = |until: Time| last_error(output, until);
         let unexplained = |status: i32| format!("exit status {status}");
-        let inner = script_errors(self.run.world()).iter().filter(|it| {
+        let script_failures = script_errors(self.run.world()).iter().filter(|it| {
             self.log.first().is_some_and(|first| first.at <= it.at)
                 && self.is_own(it.client)
                 && !HARMLESS_STATUSES.contains(&it.status)
         });
-        let inner = inner.map(|it| match &it.message {
-            Some(OutputPart::Text(own)) if !is_advice(own) => own.clone(),
+        let script_failures = script_failures.map(|it| match &it.message {
+            Some(OutputPart::Text(text)) if !is_advice(text) => text.clone(),
             Some(OutputPart::Text(advice)) => message(it.at).unwrap_or_else(|| advice.clone()),
             Some(OutputPart::Note(note)) => message(it.at).unwrap_or_else(|| note.localize(lang)),
             None => message(it.at).unwrap_or_else(|| unexplained(it.status)),
         });
-        let mut errors: Vec<String> = inner.collect();
+        let mut errors: Vec<String> = script_failures.collect();
         for entry in self.log {
             if let (EntrySource::Client(client), &EntryKind::Ended(status)) =
                 (entry.source, &entry.kind)
@@ -204,8 +206,8 @@ impl<'a> Activity<'a> {
             {
                 // For these programs, status 1 is a result and not an error.
                 let is_answer =
-                    status == 1 && source.has_word("grep,egrep,pgrep,test,[,[[,diff,false");
-                let is_known = is_answer || !source.errors.is_empty();
+                    status == 1 && info.has_word("grep,egrep,pgrep,test,[,[[,diff,false");
+                let is_known = is_answer || !info.errors.is_empty();
                 errors
                     .extend(message(entry.at).or_else(|| (!is_known).then(|| unexplained(status))));
             }

@@ -113,6 +113,7 @@ fn with_lost_server(command: &BlockCommand, run: &Run) -> BlockCommand {
     command
 }
 
+/// The connection error to print in place of running the command, if its prompt is refused.
 fn refusal_at_prompt(command: &BlockCommand, run: &Run) -> Option<String> {
     let BlockCommand { target, text, refusals, is_other_host, .. } = command;
     let is_gone = is_stopped_with_its_client(run, target);
@@ -206,7 +207,7 @@ impl Execution {
     pub(super) fn poll(
         &mut self,
         session: &mut Session,
-        uncut: &[String],
+        untruncated_lines: &[String],
         budget: &mut u64,
     ) -> Option<BlockReply> {
         let step = if self.is_typed { STEP } else { SLEEP_STEP };
@@ -230,7 +231,7 @@ impl Execution {
         }
         self.reply.lines.extend(is_interrupted.then(|| INTERRUPT.to_owned()));
         if self.command.skip_reason.is_none() {
-            self.compare(session, uncut);
+            self.compare(session, untruncated_lines);
         }
         if is_interrupted {
             interrupt(session);
@@ -257,38 +258,38 @@ impl Execution {
     }
 
     /// Determines whether the command failed, and how its output differs from the article's.
-    fn compare(&mut self, session: &Session, uncut: &[String]) {
+    fn compare(&mut self, session: &Session, untruncated_lines: &[String]) {
         let Some(run) = &session.run else { return };
         let log = run.log().get(self.log_start..).unwrap_or_default();
         self.reply.has_join = has_join_since(run.world(), log, self.started);
         self.reply.lacks_log = self.expected_log.is_pending(run);
         let plain = |lines: &[String]| lines.iter().map(|it| plain_line(it)).collect::<Vec<_>>();
         let (printed, text) = (plain(&self.reply.lines), without_comment(&self.command.text));
-        let mut source = self.activity(run).source(text, &printed, session.page.lang);
-        source.errors.extend(self.refusal.clone());
-        source.server_logs = self.expected_log.server_logs(run);
-        source.notes.extend(plain(&self.notes));
-        (source.untruncated, source.is_excerpt) = (plain(uncut), self.command.is_excerpt);
+        let mut info = self.activity(run).source(text, &printed, session.page.lang);
+        info.errors.extend(self.refusal.clone());
+        info.server_logs = self.expected_log.server_logs(run);
+        info.notes.extend(plain(&self.notes));
+        (info.untruncated, info.is_excerpt) = (plain(untruncated_lines), self.command.is_excerpt);
         let is_own =
             matches!(run.foreground(), Some(Foreground::Cli(it)) if !self.background.contains(&it));
-        source.is_running = self.reply.timed_out || self.is_typed && is_own && session.is_busy();
-        source.is_v1_table = self.command.is_v1_table;
-        let mut judged = self.expected_log.edits(run);
-        if source.has_word("up,logs") {
-            judged.extend(confirmed_exits(run, &self.command.output));
+        info.is_running = self.reply.timed_out || self.is_typed && is_own && session.is_busy();
+        info.is_v1_table = self.command.is_v1_table;
+        let mut known_edits = self.expected_log.edits(run);
+        if info.has_word("up,logs") {
+            known_edits.extend(confirmed_exits(run, &self.command.output));
         }
-        self.reply.comparison = compare::compare(&source, &self.command.output, &printed, judged);
-        self.reply.failed = !source.errors.is_empty() && !self.reply.comparison.is_unchecked;
+        self.reply.comparison = compare::compare(&info, &self.command.output, &printed, known_edits);
+        self.reply.failed = !info.errors.is_empty() && !self.reply.comparison.is_unchecked;
         self.reply.hangs =
-            source.is_running && !source.is_endless() && !self.shows_waiting(&source);
+            info.is_running && !info.is_endless() && !self.shows_waiting(&info);
     }
 
     /// Whether the article's output may be that of a command that has not ended.
-    fn shows_waiting(&self, source: &CommandInfo) -> bool {
+    fn shows_waiting(&self, info: &CommandInfo) -> bool {
         let is_text =
             |it: &&String| it.contains(char::is_alphanumeric) && !compare::is_omission(it);
         self.command.output.iter().rfind(is_text).is_some_and(|last| {
-            !source.has_word("create") || last.contains("Waiting for") || last.contains(INTERRUPT)
+            !info.has_word("create") || last.contains("Waiting for") || last.contains(INTERRUPT)
         })
     }
 
@@ -341,7 +342,7 @@ impl Execution {
     fn answer_to(&mut self, question: &str) -> Option<String> {
         let mut lines = self.command.output.iter().enumerate().skip(self.next_line);
         let shown = lines.find_map(|(at, line)| {
-            // Leave out the question itself, because `Source node #1` would look like a remark.
+            // Leave out the question itself, because `Source node #1` would look like a comment.
             let rest = format!("?{}", line.trim().strip_prefix(question)?);
             Some((at, compare::without_trailing_comment(&rest)[1..].trim().to_owned()))
         });

@@ -22,11 +22,11 @@ impl ExpectedLog {
         let lines =
             output.iter().enumerate().filter_map(|(at, it)| Some((at, log_text(it)?, false)));
         let mut lines: Vec<_> = lines.collect();
-        // An author's remark also begins with `#`, so such lines alone are not a log.
+        // An author's comment also begins with `#`, so such lines alone are not a log.
         let is_log =
             lines.iter().any(|it| is_log_event(&it.1) && !output[it.0].trim().starts_with('#'));
-        let source = CommandInfo { text: text.to_owned(), ..CommandInfo::default() };
-        if !is_log || source.has_word(LOG_PRINTERS) || text.contains(".sh") {
+        let info = CommandInfo { text: text.to_owned(), ..CommandInfo::default() };
+        if !is_log || info.has_word(LOG_PRINTERS) || text.contains(".sh") {
             lines.clear();
         }
         ExpectedLog { lines, log_read_len: log_start }
@@ -50,12 +50,12 @@ impl ExpectedLog {
 
     /// The verdict for each log line. An event that no server has ever logged is marked for removal.
     pub(super) fn edits(&self, run: &Run) -> Vec<(usize, Edit)> {
-        let all: Vec<String> =
+        let all_logged: Vec<String> =
             if self.lines.is_empty() { Vec::new() } else { logged(run.log()).collect() };
         let edit = |(at, text, is_logged): (usize, String, bool)| {
             if is_logged {
                 (at, Edit::Keep(at))
-            } else if is_log_event(&text) && !all.contains(&text) {
+            } else if is_log_event(&text) && !all_logged.contains(&text) {
                 (at, Edit::Remove(at))
             } else {
                 (at, Edit::Unchecked(at))
@@ -75,7 +75,7 @@ fn message(entry: &Entry) -> Option<String> {
 
 /// The article's lines of the form `NAME exited with code 0` that the run confirms.
 pub(super) fn confirmed_exits(run: &Run, output: &[String]) -> Vec<(usize, Edit)> {
-    let is_true = |line: &str| {
+    let confirm = |line: &str| {
         let line = line.replace('_', "-");
         let (name, code) = line.split_once(" exited with code ")?;
         run.log().iter().find_map(|entry| {
@@ -84,16 +84,16 @@ pub(super) fn confirmed_exits(run: &Run, output: &[String]) -> Vec<(usize, Edit)
                 return None;
             };
             let container = run.world().spec().container(ix)?;
-            let own = container.name.replace('_', "-");
+            let container_name = container.name.replace('_', "-");
             // The project's name may differ, or be left out.
             let service = format!("-{}-", container.service.replace('_', "-"));
-            let short = &own[own.rfind(&service).map_or(0, |at| at + 1)..];
-            (name.ends_with(short) && code == status.to_string()).then_some(())
+            let name_suffix = &container_name[container_name.rfind(&service).map_or(0, |at| at + 1)..];
+            (name.ends_with(name_suffix) && code == status.to_string()).then_some(())
         })
     };
     output
         .iter()
         .enumerate()
-        .filter_map(|(at, it)| is_true(it).map(|()| (at, Edit::Keep(at))))
+        .filter_map(|(at, it)| confirm(it).map(|()| (at, Edit::Keep(at))))
         .collect()
 }

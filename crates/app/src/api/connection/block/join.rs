@@ -26,16 +26,16 @@ pub(super) fn has_join_since(world: &World, log: &[Entry], since: Time) -> bool 
 /// Whether the nodes that know each other agree. Unlike [`World::is_settled`], it allows servers that have not joined
 /// yet, and unassigned slots. A handshake with an address at which nothing answers does not count.
 pub(super) fn has_settled(world: &World) -> bool {
-    let awake = world.nodes().filter(|(ix, _)| world.state(*ix) != ContainerState::Paused);
-    let nodes: Vec<&Node> = awake.map(|(_, node)| node).collect();
+    let unpaused = world.nodes().filter(|(ix, _)| world.state(*ix) != ContainerState::Paused);
+    let nodes: Vec<&Node> = unpaused.map(|(_, node)| node).collect();
     let known_by = |node: &&Node| -> Vec<bool> {
         nodes.iter().map(|it| node.cluster().find(&it.cluster().myself()).is_some()).collect()
     };
     let known: Vec<_> = nodes.iter().map(known_by).collect();
-    nodes.iter().enumerate().all(|(own, node)| {
-        let mut peers = (0..nodes.len()).filter(|peer| known[own][*peer] && known[*peer][own]);
+    nodes.iter().enumerate().all(|(observer, node)| {
+        let mut peers = (0..nodes.len()).filter(|peer| known[observer][*peer] && known[*peer][observer]);
         !is_about_to_serve(node)
-            && peers.all(|peer| known[own] == known[peer] && node.agrees_with(nodes[peer]))
+            && peers.all(|peer| known[observer] == known[peer] && node.agrees_with(nodes[peer]))
     })
 }
 

@@ -54,8 +54,8 @@ pub(super) struct PauseSearch {
 
 impl PauseSearch {
     pub(super) fn new(command: &BlockCommand, session: &Session, started: Time) -> PauseSearch {
-        let source = CommandInfo { text: command.text.clone(), ..CommandInfo::default() };
-        let untruncated_command = source.without_truncation().map(|(text, _)| BlockCommand {
+        let info = CommandInfo { text: command.text.clone(), ..CommandInfo::default() };
+        let untruncated_command = info.without_truncation().map(|(text, _)| BlockCommand {
             text: format!("{text}| cat"),
             output: Vec::new(),
             ..command.clone()
@@ -67,7 +67,7 @@ impl PauseSearch {
             trial: None,
             untruncated_command,
             has_untruncated: false,
-            causes_failover: source.has_word(FAILOVER_CAUSES),
+            causes_failover: info.has_word(FAILOVER_CAUSES),
             best: None,
             events: 0,
             lines: 0,
@@ -89,7 +89,7 @@ impl PauseSearch {
 
     /// Does one step of the search, and returns whether it has ended.
     fn step(&mut self, command: &BlockCommand, budget: &mut u64) -> Option<bool> {
-        let uncut_command = self.untruncated_command.as_ref().filter(|_| !self.has_untruncated);
+        let untruncated_trial = self.untruncated_command.as_ref().filter(|_| !self.has_untruncated);
         let Some((session, execution)) = &mut self.trial else {
             if !wait_until(
                 &mut self.idle_session,
@@ -99,7 +99,7 @@ impl PauseSearch {
                 return None;
             }
             let mut session = copy(&self.idle_session);
-            let execution = Execution::start(uncut_command.unwrap_or(command), &mut session);
+            let execution = Execution::start(untruncated_trial.unwrap_or(command), &mut session);
             self.trial = execution.ok().map(|it| (session, it));
             return Some(self.trial.is_none());
         };
@@ -113,7 +113,7 @@ impl PauseSearch {
                 self.started + expiry_limit.min(Millis(2 * MAX_PAUSE.0)) <= *it
             }
         });
-        (self.trial, self.has_untruncated) = (None, uncut_command.is_some());
+        (self.trial, self.has_untruncated) = (None, untruncated_trial.is_some());
         let excess = |line: &String| line.len().saturating_sub(LONG_LINE_BYTES) / 10;
         self.lines += reply.lines.len()
             + reply.lines.iter().chain(&command.output).map(excess).sum::<usize>();

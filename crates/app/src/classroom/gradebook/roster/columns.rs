@@ -89,11 +89,11 @@ fn chosen_column(
     if choice.is_empty() || number.is_some() {
         return Ok(number.map(|number| number - 1));
     }
-    let matching = |key: fn(&str) -> String| -> Vec<usize> {
+    let columns_matching = |key: fn(&str) -> String| -> Vec<usize> {
         let titles = sheet.titles().iter().enumerate();
         titles.filter(|(_, title)| key(title) == key(choice)).map(|(column, _)| column).collect()
     };
-    match (&matching(str::to_owned)[..], &matching(|it| clean_cell(it).to_lowercase())[..]) {
+    match (&columns_matching(str::to_owned)[..], &columns_matching(|it| clean_cell(it).to_lowercase())[..]) {
         ([column], _) | (_, [column]) => Ok(Some(*column)),
         (_, []) => Err(RosterError::NoSuchColumn(role, choice.to_owned())),
         (_, several) => Err(RosterError::Ambiguous(role, several.to_vec())),
@@ -129,10 +129,10 @@ fn detect_column(
             number.or(worksheet.and_then(|it| it.email).filter(|_| role == ColumnRole::Email))
         );
     };
-    let found: Vec<usize> = (0..titles.len()).filter(|it| ranks[*it] == Some(*best)).collect();
-    if role == ColumnRole::Email || found[1..].iter().all(|it| values(*it).eq(values(found[0]))) {
-        Ok(Some(found[0]))
+    let best_columns: Vec<usize> = (0..titles.len()).filter(|it| ranks[*it] == Some(*best)).collect();
+    if role == ColumnRole::Email || best_columns[1..].iter().all(|it| values(*it).eq(values(best_columns[0]))) {
+        Ok(Some(best_columns[0]))
     } else {
-        Err(RosterError::Ambiguous(role, found))
+        Err(RosterError::Ambiguous(role, best_columns))
     }
 }

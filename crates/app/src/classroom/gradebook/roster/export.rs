@@ -81,9 +81,9 @@ impl ClassRoster {
         let mut rows = self.sheet.rows.clone();
         rows.iter_mut().for_each(|row| row.resize(self.sheet.width, String::new()));
         let score_column = column.unwrap_or_else(|| self.add_column(&mut rows, titles[0]));
-        let earlier =
+        let earlier_column =
             self.columns_titled(&titles[1..], |_| None).pop().filter(|it| *it != score_column);
-        let mut feedback_column = self.columns.get(ColumnRole::Feedback).or(earlier);
+        let mut feedback_column = self.columns.get(ColumnRole::Feedback).or(earlier_column);
         let has_text =
             |it: &ExportedScore| !it.feedback.comment.is_empty() || it.feedback.link.is_some();
         if self.can_add_feedback() && scores.iter().any(has_text) {
@@ -91,7 +91,7 @@ impl ClassRoster {
         }
         let is_html = self.has_participants() || matches!(self.system, RosterSystem::MoodleExport);
         let format = FeedbackFormat { is_html, wording };
-        let (mut omitted, mut graded) = (Vec::new(), Vec::new());
+        let (mut omitted_rows, mut graded_rows) = (Vec::new(), Vec::new());
         for (student, ExportedScore { percent, kept_rows, feedback }) in
             self.students.iter().zip(scores)
         {
@@ -102,22 +102,22 @@ impl ClassRoster {
                 if !is_kept {
                     let old = cells[score_column].trim();
                     if scale.is_ungraded(old) || !scale.is_grade_for(old, score) {
-                        graded.push(row);
+                        graded_rows.push(row);
                     }
                     cells[score_column] = scale.grade(score);
                 }
-                let agrees = scale.is_grade_for(cells[score_column].trim(), score);
+                let has_same_grade = scale.is_grade_for(cells[score_column].trim(), score);
                 let Some(cell) = feedback_column.and_then(|it| cells.get_mut(it)) else { continue };
                 // Moodle's download has lost the link of an earlier result, so that is written again.
                 *cell = match (is_kept, format.has_result(cell)) {
                     (true, false) => format.with_comment(cell, &feedback.comment),
-                    (true, true) if percent.is_none() && !agrees => {
+                    (true, true) if percent.is_none() && !has_same_grade => {
                         // There is nothing to make a link from. Moodle leaves a row alone that the file lacks.
                         let is_unchanged = format.has_comment(cell, &feedback.comment);
-                        omitted.extend((is_unchanged && self.has_participants()).then_some(row));
+                        omitted_rows.extend((is_unchanged && self.has_participants()).then_some(row));
                         format.with_comment(cell, &feedback.comment)
                     }
-                    (true, true) if !agrees => {
+                    (true, true) if !has_same_grade => {
                         format.with_result(cell, &wording.kept_grade, feedback)
                     }
                     _ => format.with_result(cell, &feedback.result, feedback),
@@ -133,19 +133,19 @@ impl ClassRoster {
         if self.is_canvas() {
             return self.write(self.canvas_rows(
                 &rows,
-                &graded,
+                &graded_rows,
                 [Some(score_column), feedback_column],
             ));
         }
-        let kept = rows.into_iter().enumerate().filter(|it| !omitted.contains(&it.0));
-        self.write(kept.map(|it| it.1).collect())
+        let written_rows = rows.into_iter().enumerate().filter(|it| !omitted_rows.contains(&it.0));
+        self.write(written_rows.map(|it| it.1).collect())
     }
 
     fn write(&self, mut rows: Vec<Vec<String>>) -> String {
         rows.iter_mut().flatten().filter(|it| is_formula(it)).for_each(|it| it.insert(0, '\''));
         // Excel needs the byte order mark for Korean, but Canvas may read it as part of the first header.
-        let mark = if self.is_canvas() { "" } else { "\u{feff}" };
-        format!("{mark}{}", self.sheet.write(&rows, true))
+        let byte_order_mark = if self.is_canvas() { "" } else { "\u{feff}" };
+        format!("{byte_order_mark}{}", self.sheet.write(&rows, true))
     }
 
     /// The header, the row of points and the `graded` rows, each with the student's identity and the `written` columns.

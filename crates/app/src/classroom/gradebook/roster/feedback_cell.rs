@@ -74,11 +74,11 @@ impl FeedbackFormat<'_> {
     pub(super) fn with_comment(&self, cell: &str, comment: &str) -> String {
         // A worksheet has the teacher's text without markup, so `<` in it is a character.
         let is_plain = self.is_html && !cell.contains("</") && !cell.contains("<br");
-        let own = if is_plain { cell.replace('<', "&lt;") } else { cell.to_owned() };
+        let teacher_text = if is_plain { cell.replace('<', "&lt;") } else { cell.to_owned() };
         if self.has_comment(cell, comment) {
-            own
+            teacher_text
         } else {
-            self.append(&own, &self.escape(comment.trim()))
+            self.append(&teacher_text, &self.escape(comment.trim()))
         }
     }
 
@@ -150,11 +150,11 @@ impl FeedbackFormat<'_> {
     fn without_label(&self, text: &str) -> String {
         let found = self.wording.link_labels.iter().flat_map(|it| text.match_indices(it.as_str()));
         let mut parts = found.map(|(at, label)| (&text[..at], &text[at + label.len()..]));
-        let continues = |after: &str| {
+        let continues_sentence = |after: &str| {
             let next = after.strip_prefix(' ').unwrap_or(after);
             next.starts_with(|it: char| it.is_lowercase() || ".,!?".contains(it))
         };
-        let (before, after) = parts.find(|it| !continues(it.1)).unwrap_or(("", text));
+        let (before, after) = parts.find(|it| !continues_sentence(it.1)).unwrap_or(("", text));
         format!("{}{}", before.trim_start(), after.trim_start_matches(':').trim_start())
     }
 

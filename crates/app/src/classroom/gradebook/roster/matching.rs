@@ -113,7 +113,7 @@ impl StudentIndex {
         if let Some(owner) = owners.next() {
             // One student's name with another's ID is not matched, unless it equals a cell of the roster.
             let is_another = match self.lookup(&without_identifiers(typed)) {
-                Some(Some(named)) => named != owner,
+                Some(Some(named_student)) => named_student != owner,
                 Some(None) => {
                     StudentIndex::new(&students[owner..=owner]).find_name(typed).is_none()
                 }
@@ -138,9 +138,9 @@ impl StudentIndex {
     fn resembles_another(&self, typed: &str, owner: usize) -> bool {
         let mut typed = words(typed);
         typed.retain(|word| is_name_word(word));
-        let shared = |name: &Vec<String>| typed.iter().filter(|word| name.contains(word)).count();
-        let own = shared(&self.words[owner]);
-        self.words.iter().any(|name| own < shared(name))
+        let shared_count = |name: &Vec<String>| typed.iter().filter(|word| name.contains(word)).count();
+        let owner_count = shared_count(&self.words[owner]);
+        self.words.iter().any(|name| owner_count < shared_count(name))
     }
 
     /// The student with this name, whatever ID was typed beside it.
@@ -222,10 +222,10 @@ fn is_name_word(word: &str) -> bool {
 
 /// The students with the closest spelling, in order.
 fn lookup(maps: &[StudentsByKey; 2], text: &str) -> Option<Vec<usize>> {
-    maps.iter().zip([true, false]).find_map(|(known, has_accents)| {
+    maps.iter().zip([true, false]).find_map(|(by_key, has_accents)| {
         spellings(text, has_accents).iter().find_map(|keys| {
             let mut students: Vec<usize> =
-                keys.iter().filter_map(|key| known.get(key)).flatten().copied().collect();
+                keys.iter().filter_map(|key| by_key.get(key)).flatten().copied().collect();
             students.arrange_by(|student| *student);
             students.dedup();
             Some(students).filter(|it| !it.is_empty())
@@ -234,17 +234,17 @@ fn lookup(maps: &[StudentsByKey; 2], text: &str) -> Option<Vec<usize>> {
 }
 
 fn insert_spellings(maps: &mut [StudentsByKey; 2], text: &str, student: usize) {
-    for (known, has_accents) in maps.iter_mut().zip([true, false]) {
+    for (by_key, has_accents) in maps.iter_mut().zip([true, false]) {
         spellings(text, has_accents)
             .into_iter()
             .flatten()
-            .for_each(|it| insert(known, it, student));
+            .for_each(|it| insert(by_key, it, student));
     }
 }
 
-fn insert(known: &mut StudentsByKey, key: String, student: usize) {
+fn insert(by_key: &mut StudentsByKey, key: String, student: usize) {
     if !key.is_empty() {
-        let students = known.entry(key).or_default();
+        let students = by_key.entry(key).or_default();
         if let Err(at) = students.binary_search(&student) {
             students.insert(at, student);
         }

@@ -31,8 +31,8 @@ impl MaxPoints {
 
     /// Parses a number that the teacher typed. `None` for `1,000`, which can be one or a thousand.
     pub(super) fn parse_typed(text: &str) -> Option<MaxPoints> {
-        let is_clear = text.trim().rsplit_once(['.', ',']).is_none_or(|it| it.1.len() != 3);
-        MaxPoints::parse_stated(text).filter(|_| is_clear)
+        let is_unambiguous = text.trim().rsplit_once(['.', ',']).is_none_or(|it| it.1.len() != 3);
+        MaxPoints::parse_stated(text).filter(|_| is_unambiguous)
     }
 
     /// These points with the maximum's decimal mark, unless they exceed it.
@@ -55,15 +55,15 @@ impl GradeScale {
     pub(super) fn named(levels: &[String], thresholds: &[Option<usize>]) -> Option<GradeScale> {
         let starts: Vec<usize> =
             [Some(0)].iter().chain(thresholds).copied().collect::<Option<_>>()?;
-        let rises = starts.windows(2).all(|two| two[0] < two[1] && two[1] <= 100);
-        (rises && starts.len() == levels.len())
+        let is_ascending = starts.windows(2).all(|two| two[0] < two[1] && two[1] <= 100);
+        (is_ascending && starts.len() == levels.len())
             .then(|| GradeScale::Levels(starts.into_iter().zip(levels.iter().cloned()).collect()))
     }
 
     /// Whether a cell holds no grade. Moodle writes `-` for that, but a named scale can have `-` as a level.
     pub(super) fn is_ungraded(&self, cell: &str) -> bool {
         matches!(cell, "" | "-")
-            && !matches!(self, GradeScale::Levels(all) if all.iter().any(|it| it.1 == cell))
+            && !matches!(self, GradeScale::Levels(levels) if levels.iter().any(|it| it.1 == cell))
     }
 
     /// Whether a cell holds the grade for this percentage. A system writes `8.4` back as `8.40` or `8,40`.

@@ -144,10 +144,10 @@ pub(super) fn participant_number(cell: &str) -> Option<(&str, u64)> {
 pub(super) fn participant_column(rows: &[&[String]]) -> Option<usize> {
     let top = &rows[..rows.len().min(MAX_HEADER_ROW)];
     (0..top.first()?.len()).find(|column| {
-        let all: Vec<_> =
+        let participants: Vec<_> =
             top.iter().filter_map(|row| participant_number(row.get(*column)?)).collect();
-        let is_new = |nth: &usize| all[*nth].0 == all[0].0 && !all[..*nth].contains(&all[*nth]);
-        top.len() < 2 * (0..all.len()).filter(is_new).count()
+        let is_new = |nth: &usize| participants[*nth].0 == participants[0].0 && !participants[..*nth].contains(&participants[*nth]);
+        top.len() < 2 * (0..participants.len()).filter(is_new).count()
     })
 }
 
@@ -174,7 +174,7 @@ fn separator(text: &str) -> u8 {
         match known_header(&rows) {
             // Moodle can export with colons, but titles and times have them too.
             None | Some((1, _)) if *separator == b':' => (0, 0),
-            Some((known, row)) => (known, rows[row].len()),
+            Some((known_count, row)) => (known_count, rows[row].len()),
             None => (0, rows.iter().filter(|row| 1 < row.len()).count()),
         }
     };
@@ -192,8 +192,8 @@ fn records(text: &str, separator: u8, limit: usize) -> Vec<Vec<String>> {
     let rows = read(true);
     // A quote that is never closed would make one cell of all later students.
     let last = rows.last().and_then(|row| row.last());
-    let is_open = last.is_some_and(|it| it.contains('\n')) && text.matches('"').count() % 2 == 1;
-    if is_open { read(false) } else { rows }
+    let has_open_quote = last.is_some_and(|it| it.contains('\n')) && text.matches('"').count() % 2 == 1;
+    if has_open_quote { read(false) } else { rows }
 }
 
 /// The row with the most known headers: their number, and its index.

@@ -108,11 +108,11 @@ fn without_number_format(id: &str) -> String {
 /// The cells that may name the row's student, and not a partner or a teacher.
 fn split_cells(sheet: &RosterSheet, row: &[String]) -> Vec<String> {
     let header = sheet.header.map_or(&[][..], |it| &sheet.rows[it]);
-    let is_own = |column: usize| {
+    let is_about_student = |column: usize| {
         header.get(column).is_none_or(|it| !vocabulary::contains(it, "other-person"))
     };
-    let own = row.iter().enumerate().filter(|(column, _)| is_own(*column));
-    let parts = own.flat_map(|(_, cell)| cell.split(['\t', ',', ';']));
+    let student_cells = row.iter().enumerate().filter(|(column, _)| is_about_student(*column));
+    let parts = student_cells.flat_map(|(_, cell)| cell.split(['\t', ',', ';']));
     parts.map(clean_cell).filter(|cell| !cell.is_empty()).collect()
 }
 

@@ -91,9 +91,9 @@ impl ClassRoster {
     }
 
     pub(crate) fn scale(&self, column: Option<usize>) -> Result<GradeScale, TargetError> {
-        let typed = MaxPoints::parse_typed(&self.options.points);
+        let typed_points = MaxPoints::parse_typed(&self.options.points);
         let Some(column) = column else {
-            return Ok(GradeScale::Points(typed.unwrap_or(MaxPoints::PERCENT)));
+            return Ok(GradeScale::Points(typed_points.unwrap_or(MaxPoints::PERCENT)));
         };
         if self.is_canvas() && self.scale_cells(column).iter().any(|it| it.trim().starts_with('('))
         {
@@ -104,10 +104,10 @@ impl ClassRoster {
             return scale.ok_or(TargetError::Thresholds(levels));
         }
         let scale_column = self.system.worksheet().and_then(|it| it.scale);
-        if let Some(named) = self.sheet.column_of("scale").filter(|it| Some(*it) == scale_column) {
-            return Err(TargetError::Levels(named));
+        if let Some(levels_column) = self.sheet.column_of("scale").filter(|it| Some(*it) == scale_column) {
+            return Err(TargetError::Levels(levels_column));
         }
-        let Some(mut points) = typed.or_else(|| self.stated_maximum(column)) else {
+        let Some(mut points) = typed_points.or_else(|| self.stated_maximum(column)) else {
             return Err(TargetError::Maximum(column));
         };
         for maximum in self.scale_cells(column).into_iter().filter_map(MaxPoints::parse_stated) {
@@ -118,9 +118,9 @@ impl ClassRoster {
 
     /// The column's maximum, if the file has one and the same for all students.
     pub(crate) fn stated_maximum(&self, column: usize) -> Option<MaxPoints> {
-        let mut all = self.scale_cells(column).into_iter().map(MaxPoints::parse_stated);
-        match all.next() {
-            Some(first) => first.filter(|_| all.all(|it| it == first)),
+        let mut maximums = self.scale_cells(column).into_iter().map(MaxPoints::parse_stated);
+        match maximums.next() {
+            Some(first) => first.filter(|_| maximums.all(|it| it == first)),
             None => self.holds_percentages(column).then_some(MaxPoints::PERCENT),
         }
     }

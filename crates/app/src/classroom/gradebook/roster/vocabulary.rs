@@ -32,7 +32,7 @@ pub(super) fn is_kind(cell: &str, kind: &str) -> bool {
 /// Whether a word of this kind is anywhere in a cell.
 pub(super) fn contains(cell: &str, kind: &str) -> bool {
     let cell = fold(cell);
-    WORDS.iter().any(|(word, (own, _))| *own == kind && cell.contains(word))
+    WORDS.iter().any(|(word, (word_kind, _))| *word_kind == kind && cell.contains(word))
 }
 
 /// Whether a cell is the header of a column that identifies students.
@@ -40,6 +40,7 @@ pub(super) fn is_header(cell: &str) -> bool {
     matches!(lookup(cell), Some(("name" | "first-name" | "last-name" | "id" | "email", _)))
 }
 
+/// The kind of a cell's word and its rank: whether only the cell's start matched, and the word's line.
 fn lookup(cell: &str) -> Option<(&'static str, (bool, usize))> {
     let start = cell.split(['(', '[', '/', '\n']).next()?;
     [(cell, false), (start, true)].into_iter().find_map(|(text, is_partial)| {

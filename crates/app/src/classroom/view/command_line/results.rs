@@ -14,11 +14,11 @@ pub fn grader(known: Vec<Lesson>, selected: &[Lesson]) -> Grader {
 
 /// The detailed results of one exercise, as CSV or for a terminal.
 pub fn results_table(lang: Lang, grader: &Grader, exercise: &Lesson, is_csv: bool) -> String {
-    let marks = grader.results_of(exercise);
+    let class_results = grader.results_of(exercise);
     if is_csv {
-        return results::graded_csv(lang, exercise, &marks, grader);
+        return results::graded_csv(lang, exercise, &class_results, grader);
     }
-    results::results_text(lang, exercise, &marks, &grader.task_scores(exercise))
+    results::results_text(lang, exercise, &class_results, &grader.task_scores(exercise))
 }
 
 /// Accepts the graded outside work of these students, each given as a name, an ID or `all`.
@@ -30,9 +30,9 @@ pub fn accept_outside(lang: Lang, grader: &mut Grader, students: &[String]) -> R
     for student in students {
         let mut works = grader.outside_work(&table);
         if student != "all" {
-            let own = table.find(student).map(|row| table.students[row].entries.concat());
-            let is_own = |id| own.iter().flatten().any(|it| it.id == id);
-            works.iter_mut().for_each(|work| work.entries.retain(|it| is_own(it.id)));
+            let student_entries = table.find(student).map(|row| table.students[row].entries.concat());
+            let is_students = |id| student_entries.iter().flatten().any(|it| it.id == id);
+            works.iter_mut().for_each(|work| work.entries.retain(|it| is_students(it.id)));
             if works.iter().all(|work| work.entries.is_empty()) {
                 return Err(text(
                     lang,

@@ -18,9 +18,9 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
     let table = grader.table_for(assignment);
     let is_pending = |it| grader.findings(it).is_none();
     let is_grading = grader.progress().is_some() && grader.book.entries.iter().any(is_pending);
-    let all = if is_grading { Vec::new() } else { grader.common_mistakes(assignment) };
-    let saved = assignment_titles(lang, grader).into_iter().enumerate();
-    let assignments = saved.filter(|(index, _)| {
+    let mistakes = if is_grading { Vec::new() } else { grader.common_mistakes(assignment) };
+    let titles = assignment_titles(lang, grader).into_iter().enumerate();
+    let assignments = titles.filter(|(index, _)| {
         assignment == Some(*index) || !columns_of(grader, &table, Some(*index)).is_empty()
     });
     let row = |common: &CommonMistake<'_>| {
@@ -32,11 +32,11 @@ pub(crate) fn draw(lang: Lang, grader: &Grader, assignment: Option<usize>) -> Cl
     ClassFeedback {
         assignments: assignments.collect(),
         assignment,
-        wrong_answers: all.iter().take(MAX_LISTED).map(row).collect(),
+        wrong_answers: mistakes.iter().take(MAX_LISTED).map(row).collect(),
         summary: if is_grading {
             word(lang, "gradebook-pending")
         } else {
-            summary(lang, all.len())
+            summary(lang, mistakes.len())
         },
         export_error: link_export_error(
             lang,

@@ -113,21 +113,21 @@ fn reason(
         InputOutcome::BadAssignment(_) => hand_in_error_text(lang, &HandInError::Damaged),
         InputOutcome::Added(name, _) => {
             let entry = entry?;
-            let why = match status {
+            let cause = match status {
                 InputStatus::OtherExercise => word(lang, "grade-other-exercise"),
                 InputStatus::UnknownExercise => word(lang, "account-why-unknown"),
                 _ => hand_in_error_text(lang, grader.score(entry)?.parts.as_ref().err()?),
             };
-            format!("{name}, {}. {why}", title(lang, grader, &entry.exercise))
+            format!("{name}, {}. {cause}", title(lang, grader, &entry.exercise))
         }
     })
 }
 
 fn input_error(lang: Lang, error: &InputError) -> String {
     match error {
-        InputError::File(why) => upload_error(lang, why),
+        InputError::File(cause) => upload_error(lang, cause),
         InputError::NoHandIn => word(lang, "account-why-none"),
-        InputError::HandIn(why) => hand_in_error_text(lang, why),
+        InputError::HandIn(cause) => hand_in_error_text(lang, cause),
         InputError::Full => text(lang, "account-why-full", &[("most", MAX_ENTRIES.into())]),
     }
 }

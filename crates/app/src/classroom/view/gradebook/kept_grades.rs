@@ -80,14 +80,14 @@ pub(super) fn prompts(lang: Lang, grader: &Grader) -> Vec<Prompt> {
         };
         others.map(|(label, replaces)| Button::new(word(lang, label), message(replaces))).collect()
     };
-    let open: Vec<u64> =
+    let open_ids: Vec<u64> =
         conflicts.iter().filter(|it| it.1.is_replaced.is_none()).map(|it| it.1.id).collect();
-    let all = (1 < open.len()).then(|| Prompt {
-        text: text(lang, "roster-conflicts", &[("count", open.len().into())]),
-        choices: choices(["roster-keep-all", "roster-replace-all"], &open, None),
+    let bulk_prompt = (1 < open_ids.len()).then(|| Prompt {
+        text: text(lang, "roster-conflicts", &[("count", open_ids.len().into())]),
+        choices: choices(["roster-keep-all", "roster-replace-all"], &open_ids, None),
         ..Prompt::default()
     });
-    let each = conflicts.iter().map(|(student, it)| Prompt {
+    let single_prompts = conflicts.iter().map(|(student, it)| Prompt {
         text: conflict_sentence(lang, owners.label(*student), it),
         choices: choices(["roster-keep", "roster-replace"], &[it.id], it.is_replaced),
         is_settled: it.is_replaced.is_some(),
@@ -96,5 +96,5 @@ pub(super) fn prompts(lang: Lang, grader: &Grader) -> Vec<Prompt> {
     let lists = unknown_lists(lang, grader, &plan)
         .into_iter()
         .map(|text| Prompt { text, ..Prompt::default() });
-    all.into_iter().chain(each).chain(lists).collect()
+    bulk_prompt.into_iter().chain(single_prompts).chain(lists).collect()
 }

@@ -95,11 +95,11 @@ fn with_kept_grades(
     mut rows: Vec<StudentRow>,
 ) -> Vec<StudentRow> {
     if table.has_roster {
-        let mut kept = UploadPlan::new(lang, grader).cells();
+        let mut kept_cells = UploadPlan::new(lang, grader).cells();
         // An unknown score has its note already.
-        kept.retain(|it| it.is_kept() && !matches!(it.outcome, CellOutcome::Unknown(_)));
-        kept.dedup_by_key(|it| it.student);
-        for cell in kept {
+        kept_cells.retain(|it| it.is_kept() && !matches!(it.outcome, CellOutcome::Unknown(_)));
+        kept_cells.dedup_by_key(|it| it.student);
+        for cell in kept_cells {
             let row = &mut rows[cell.student];
             row.notes = format!("{} {}", row.notes, word(lang, "roster-kept")).trim_start().into();
         }
@@ -122,17 +122,17 @@ pub fn plain_text(lang: Lang, grader: &Grader) -> String {
     format!("{}\n\n{}", summary(lang, grader, &table), aligned(&cells))
 }
 
-fn cells(lang: Lang, titles: &[String], rows: &[StudentRow], in_words: bool) -> Vec<Vec<String>> {
+fn cells(lang: Lang, titles: &[String], rows: &[StudentRow], shows_reasons: bool) -> Vec<Vec<String>> {
     let has_ids = rows.iter().any(|row| !row.id.is_empty());
-    let line = |name: &str, id: &str, middle: Vec<String>, total: String, notes: &str| {
-        let who = std::iter::once(name).chain(has_ids.then_some(id)).map(str::to_owned);
-        who.chain(middle).chain([total, notes.to_owned()]).collect()
+    let line = |name: &str, id: &str, score_cells: Vec<String>, total: String, notes: &str| {
+        let student_cells = std::iter::once(name).chain(has_ids.then_some(id)).map(str::to_owned);
+        student_cells.chain(score_cells).chain([total, notes.to_owned()]).collect()
     };
     let [name, id, total, notes] =
         ["grade-name", "gradebook-id", "gradebook-total", "grade-notes"].map(|id| word(lang, id));
     let score = |score: &Result<usize, String>| match score {
         Ok(score) => score.to_string(),
-        Err(reason) if in_words => reason.clone(),
+        Err(reason) if shows_reasons => reason.clone(),
         Err(_) => String::new(),
     };
     let row = |row: &StudentRow| {
@@ -166,11 +166,11 @@ fn summary(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> String {
 }
 
 fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) -> Vec<StudentRow> {
-    let mut owners = RunOwners::new();
+    let mut run_owners = RunOwners::new();
     for student in &table.students {
         for (column, entries) in student.entries.iter().enumerate() {
             for run in entries.iter().filter_map(|it| it.run).gather::<BTreeSet<u64>>() {
-                owners.entry((column, run)).or_default().push(&student.name);
+                run_owners.entry((column, run)).or_default().push(&student.name);
             }
         }
     }
@@ -196,8 +196,8 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
             notes.splice(..0, roster_notes(lang, student, &handed_in_as, table));
         }
         for (column, title) in titles.iter().enumerate() {
-            let own = exercise_notes(lang, grader, student, column, &owners);
-            notes.extend((!own.is_empty()).then(|| format!("{title}: {}", own.join(" "))));
+            let column_notes = exercise_notes(lang, grader, student, column, &run_owners);
+            notes.extend((!column_notes.is_empty()).then(|| format!("{title}: {}", column_notes.join(" "))));
         }
         if !student.comment.trim().is_empty() {
             notes.push(text(

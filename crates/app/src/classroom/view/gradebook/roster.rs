@@ -74,7 +74,7 @@ fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExp
     if has_links && links::is_local_address(&page.address) && !links::is_file(page) {
         help = format!("{} {help}", word(lang, "roster-only-here"));
     }
-    let writes =
+    let summary_parts =
         kept_grades::unanswered(lang, plan).into_iter().chain(upload_summary(lang, roster, plan));
     RosterExportView {
         selects,
@@ -86,7 +86,7 @@ fn export(page: &Page, roster: &ClassRoster, plan: &UploadPlan<'_>) -> RosterExp
         } else {
             maximum.map(|it| it.points_for(100.0)).unwrap_or_default()
         },
-        target_summary: writes.collect::<Vec<_>>().join(" "),
+        target_summary: summary_parts.collect::<Vec<_>>().join(" "),
         help,
         export_error: plan.checked(lang).err(),
     }
@@ -160,8 +160,8 @@ fn column_selects(lang: Lang, roster: &ClassRoster, are_written: bool) -> Vec<Ro
     let for_role = |&role: &ColumnRole| {
         let choice = |column: Option<&str>| RosterChoice::Column(role, column.map(str::to_owned));
         let is_added = are_written && roster.can_add_feedback();
-        let none = word(lang, if is_added { "roster-new-column" } else { "roster-none" });
-        let mut options = vec![(none, choice(Some("")))];
+        let none_label = word(lang, if is_added { "roster-new-column" } else { "roster-none" });
+        let mut options = vec![(none_label, choice(Some("")))];
         options.extend(columns.iter().map(|(label, it)| (label.clone(), choice(Some(it)))));
         if let Some(id) = undecided(roster, role) {
             options.insert(0, (word(lang, id), choice(None)));
@@ -176,7 +176,7 @@ fn column_selects(lang: Lang, roster: &ClassRoster, are_written: bool) -> Vec<Ro
 /// The label of an extra first option, for a role whose column the headers do not determine.
 fn undecided(roster: &ClassRoster, role: ColumnRole) -> Option<&'static str> {
     let is_asked = roster.errors.iter().any(|error| match error {
-        RosterError::Ambiguous(which, _) | RosterError::NoSuchColumn(which, _) => *which == role,
+        RosterError::Ambiguous(error_role, _) | RosterError::NoSuchColumn(error_role, _) => *error_role == role,
         RosterError::NoNames => role == ColumnRole::Name,
         RosterError::Overwrites(_) | RosterError::InvalidPoints | RosterError::TooLarge => false,
     });

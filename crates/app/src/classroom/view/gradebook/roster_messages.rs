@@ -70,7 +70,7 @@ pub(crate) fn upload_summary(
 ) -> Option<String> {
     let (column, scale) = plan.target().ok().filter(|_| !plan.source.columns.is_empty())?;
     let titles = plan.titles();
-    let place = match column {
+    let column_name = match column {
         Some(column) => column_label(lang, roster, column),
         None => text(lang, "roster-added-column", &[("title", roster.new_title(titles[0]).into())]),
     };
@@ -82,7 +82,7 @@ pub(crate) fn upload_summary(
     };
     let args = [
         ("title", plan.source.title.as_str().into()),
-        ("column", place.into()),
+        ("column", column_name.into()),
         ("scale", scale.into()),
     ];
     let mut sentences = vec![text(lang, id, &args)];
@@ -114,17 +114,17 @@ fn error(lang: Lang, roster: &ClassRoster, error: &RosterError) -> String {
     let labels = |columns: &[usize]| {
         list(columns.iter().map(|it| column_label(lang, roster, *it)).collect())
     };
-    let all = || labels(&(0..roster.sheet.width).collect::<Vec<_>>());
-    let role = |role: &ColumnRole| ("role", role_label(lang, *role).into());
+    let all_labels = || labels(&(0..roster.sheet.width).collect::<Vec<_>>());
+    let role_arg = |role_arg: &ColumnRole| ("role", role_label(lang, *role_arg).into());
     match error {
-        RosterError::Ambiguous(which, columns) => {
-            text(lang, "roster-ambiguous", &[role(which), ("list", labels(columns).into())])
+        RosterError::Ambiguous(error_role, columns) => {
+            text(lang, "roster-ambiguous", &[role_arg(error_role), ("list", labels(columns).into())])
         }
-        RosterError::NoSuchColumn(which, name) => {
-            let args = [role(which), ("name", clean_cell(name).into()), ("list", all().into())];
+        RosterError::NoSuchColumn(error_role, name) => {
+            let args = [role_arg(error_role), ("name", clean_cell(name).into()), ("list", all_labels().into())];
             text(lang, "roster-no-column", &args)
         }
-        RosterError::NoNames => text(lang, "roster-no-names", &[("list", all().into())]),
+        RosterError::NoNames => text(lang, "roster-no-names", &[("list", all_labels().into())]),
         RosterError::Overwrites(column) => {
             text(lang, "roster-overwrites", &[("column", labels(&[*column]).into())])
         }

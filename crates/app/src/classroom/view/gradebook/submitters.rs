@@ -22,7 +22,7 @@ pub(crate) fn prompts(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Ve
     }
     let (unmatched, others): (Vec<_>, Vec<_>) =
         owners.questions.iter().partition(|it| it.is_unmatched());
-    let all = (1 < unmatched.len()).then(|| {
+    let leave_all_prompt = (1 < unmatched.len()).then(|| {
         let message = Message::Submitters(SubmittersMessage::LeaveOutUnmatched);
         Prompt {
             text: text(lang, "submitters-unmatched-count", &[("count", unmatched.len().into())]),
@@ -40,9 +40,9 @@ pub(crate) fn prompts(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Ve
         choices: choices(lang, &owners, table, question),
         is_settled: question.is_answered,
     };
-    let first = unmatched.iter().take(MAX_UNMATCHED).map(prompt);
-    first
-        .chain(all)
+    let unmatched_prompts = unmatched.iter().take(MAX_UNMATCHED).map(prompt);
+    unmatched_prompts
+        .chain(leave_all_prompt)
         .chain(others.iter().map(prompt))
         .chain(kept_grades::prompts(lang, grader))
         .collect()
@@ -68,17 +68,17 @@ fn choices(
     if question.is_answered {
         return vec![button(word(lang, "submitters-undo"), None)];
     }
-    let (mut rows, mut nobody) = (question.submitters.clone(), "submitters-nobody");
+    let (mut rows, mut nobody_id) = (question.submitters.clone(), "submitters-nobody");
     if rows.is_empty() {
         rows.extend((0..table.students.len()).filter(|row| table.students[*row].is_on_roster));
         // List students without a hand-in first, because the sender is most likely one of them.
         rows.arrange_by(|row| !owners.receipts[*row].is_empty());
-        nobody = "submitters-leave-out";
+        nobody_id = "submitters-leave-out";
     }
     let students = rows.iter().map(|row| button(owners.label(*row), Some(OwnerAnswer::Row(*row))));
     let each = (1 < question.submitters.len())
         .then(|| button(word(lang, "submitters-each"), Some(OwnerAnswer::Each)));
-    students.chain(each).chain([button(word(lang, nobody), Some(OwnerAnswer::Nobody))]).collect()
+    students.chain(each).chain([button(word(lang, nobody_id), Some(OwnerAnswer::Nobody))]).collect()
 }
 
 /// Notes on what a student submitted, apart from the work that counts.
@@ -112,7 +112,7 @@ pub(super) fn notes(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<
         }
     }
     note_unknown_scores(lang, grader, table, &mut rows);
-    let mut users: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+    let mut rows_by_name: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
     for (row, student) in table.students.iter().enumerate() {
         let receipts = owners.receipts[row].iter().map(|it| &grader.book.receipts[it.0]);
         let late = receipts.clone().filter(|it| it.is_late);
@@ -126,11 +126,11 @@ pub(super) fn notes(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> Vec<
         }
         if student.is_on_roster && owners.identity(row).is_some_and(|it| it.namesake.is_none()) {
             for entry in student.entries.iter().flatten() {
-                users.entry(student_key(&entry.name)).or_default().insert(row);
+                rows_by_name.entry(student_key(&entry.name)).or_default().insert(row);
             }
         }
     }
-    for group in users.values().filter(|it| 1 < it.len()) {
+    for group in rows_by_name.values().filter(|it| 1 < it.len()) {
         let list = row_names(&owners, &Vec::from_iter(group.iter().copied()));
         let note = text(lang, "submitters-note-same-name", &[("list", list.into())]);
         group.iter().for_each(|row| rows[*row].notes.push(note.clone()));

@@ -46,27 +46,27 @@ pub(crate) fn leave_copy(session: &Session) -> Option<Message> {
 #[inline(never)]
 fn card(session: &Session, run: &Run) -> CardView {
     let (lang, diagnosis) = (session.page.lang, run.diagnosis());
-    let wording = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
+    let formatter = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
     let card = &session.controls.diagnosis;
     let (step, has_output) = (run.next_step(), !run.is_as_pasted());
     let evidence = |id: (usize, usize), it: &Evidence| {
         let is_shown = has_output && card.shown_evidence == Some(id);
         EvidenceView {
             id,
-            text: wording.evidence(it),
+            text: formatter.evidence(it),
             has_output,
             output: is_shown.then(|| output(lang, run, it)),
         }
     };
     let findings =
         diagnosis.findings.iter().take(MAX_FINDINGS).enumerate().map(|(finding, it)| FindingView {
-            cause: outage::cause_text(wording, run, &it.cause),
+            cause: outage::cause_text(formatter, run, &it.cause),
             evidence: (0..)
                 .zip(&it.evidence)
                 .map(|(index, it)| evidence((finding, index), it))
                 .collect(),
         });
-    let mut titles: Vec<_> = diagnosis.causes().skip(1).map(|it| wording.title(it)).collect();
+    let mut titles: Vec<_> = diagnosis.causes().skip(1).map(|it| formatter.title(it)).collect();
     titles.arrange(Ord::cmp);
     titles.dedup();
     let mut notes = Vec::new();
@@ -96,10 +96,10 @@ fn card(session: &Session, run: &Run) -> CardView {
     CardView {
         findings: findings.collect(),
         further_findings: text(lang, "down-further", &[("causes", titles.join(", ").into())]),
-        waiting: wording.self_recovery(diagnosis.self_recovery),
+        waiting: formatter.self_recovery(diagnosis.self_recovery),
         notes,
         next_step: step
-            .map(|it| it.sentences(wording, run.initial_spec(), &diagnosis))
+            .map(|it| it.sentences(formatter, run.initial_spec(), &diagnosis))
             .unwrap_or_default(),
         command: step.and_then(|it| it.command(run.initial_spec())),
         offers_trials,
@@ -109,9 +109,9 @@ fn card(session: &Session, run: &Run) -> CardView {
 
 /// A node's host and port, as they were pasted or as the host reaches it.
 fn address(run: &Run, node: ContainerIx) -> (String, u16) {
-    let listed = run.world().spec().container(node).and_then(|it| it.listed_address());
-    let own = run.world().entry_address(Place::Host, node);
-    listed.map_or((own.ip().to_string(), own.port()), |(host, port)| (host.to_owned(), port))
+    let pasted = run.world().spec().container(node).and_then(|it| it.listed_address());
+    let entry = run.world().entry_address(Place::Host, node);
+    pasted.map_or((entry.ip().to_string(), entry.port()), |(host, port)| (host.to_owned(), port))
 }
 
 fn output(lang: Lang, run: &Run, evidence: &Evidence) -> String {

@@ -25,11 +25,11 @@ pub(super) struct FaultList<'a> {
 
 impl FaultList<'_> {
     pub(super) fn row(&self, fault: &ActiveFault) -> FaultRow {
-        let (id, verb, who) = match fault {
+        let (id, button_id, subject) = match fault {
             ActiveFault::Down(node) => ("active-down", "active-start", self.names(&[*node])),
             ActiveFault::Frozen(node) => ("active-frozen", "active-resume", self.names(&[*node])),
-            ActiveFault::PowerLost(all) => ("active-no-power", "active-power-on", self.names(all)),
-            ActiveFault::NetworkLost(all) => ("active-no-network", "act-restart", self.names(all)),
+            ActiveFault::PowerLost(servers) => ("active-no-power", "active-power-on", self.names(servers)),
+            ActiveFault::NetworkLost(servers) => ("active-no-network", "act-restart", self.names(servers)),
             ActiveFault::WrongClock(node) => {
                 ("active-clock", "action-clock-right", self.names(&[*node]))
             }
@@ -38,8 +38,8 @@ impl FaultList<'_> {
                 None => (rule_id(rule), "line-heal", self.sides(rule)),
             },
         };
-        let say = |id| text(self.lang, id, &[("who", who.as_str().into())]);
-        FaultRow { text: say(id), restore: self.button(say(verb), std::slice::from_ref(fault)) }
+        let format_message = |id| text(self.lang, id, &[("who", subject.as_str().into())]);
+        FaultRow { text: format_message(id), restore: self.button(format_message(button_id), std::slice::from_ref(fault)) }
     }
 
     pub(super) fn button(&self, label: String, faults: &[ActiveFault]) -> Button {
@@ -52,16 +52,16 @@ impl FaultList<'_> {
     }
 
     fn command(&self, action: &Action) -> Option<String> {
-        let at = |ix| {
+        let builder_for = |ix| {
             Some(NodeActionBuilder::new(self.lang, self.run, self.members, self.members.get(ix)?))
         };
         Some(match action {
-            Action::Start(ix) | Action::Restart(ix) => match at(*ix) {
+            Action::Start(ix) | Action::Restart(ix) => match builder_for(*ix) {
                 Some(server) => server.start_command(),
                 None => format!("docker start {}", self.run.container_name(*ix)),
             },
-            Action::Resume(ix) => at(*ix)?.pause().commands.concat(),
-            Action::Clock { node, .. } => at(*node)?.correct_clock().commands.concat(),
+            Action::Resume(ix) => builder_for(*ix)?.pause().commands.concat(),
+            Action::Clock { node, .. } => builder_for(*node)?.correct_clock().commands.concat(),
             Action::RemoveRule(rule) => network_commands::of(self.lang, self.run, rule, false),
             _ => return None,
         })

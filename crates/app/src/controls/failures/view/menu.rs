@@ -98,8 +98,8 @@ impl Node<'_> {
         for (group, items) in groups.into_iter().enumerate() {
             for (section, item) in items.into_iter().filter(|it| allows(self.session, it.0)) {
                 let is_usual = group < 2 || self.member.is_responsive();
-                let leads = if leading.is_empty() { is_usual } else { leading.contains(&section) };
-                if leads && first[0].len() + first[1].len() < MAX_ACTIONS {
+                let is_on_first_page = if leading.is_empty() { is_usual } else { leading.contains(&section) };
+                if is_on_first_page && first[0].len() + first[1].len() < MAX_ACTIONS {
                     first[group.min(1)].push(item);
                 } else {
                     more.push(item);
@@ -134,12 +134,12 @@ impl Node<'_> {
             }
             items.extend(masters.into_iter().map(|it| (Section::MoveReplica, it)));
         }
-        let waits = self.session.layout_blocker().is_some_and(Blocker::is_temporary);
-        for (section, mut verb) in layout_actions(self.session, self.run, self.member) {
-            if waits && verb.message.is_none() {
-                verb.reason = format!("{} {}", verb.reason, self.word("menu-pauses-time"));
+        let is_temporarily_blocked = self.session.layout_blocker().is_some_and(Blocker::is_temporary);
+        for (section, mut button) in layout_actions(self.session, self.run, self.member) {
+            if is_temporarily_blocked && button.message.is_none() {
+                button.reason = format!("{} {}", button.reason, self.word("menu-pauses-time"));
             }
-            items.push((section, verb.into()));
+            items.push((section, button.into()));
         }
         items
     }
@@ -168,8 +168,8 @@ impl Node<'_> {
     }
 
     fn others(&self) -> Items {
-        let hand_over = self.builder.failover_to_replica().filter(|_| is_unlimited(self.session));
-        let mut items = Items::from_iter(hand_over.map(|it| (Section::Promote, it.into())));
+        let failover = self.builder.failover_to_replica().filter(|_| is_unlimited(self.session));
+        let mut items = Items::from_iter(failover.map(|it| (Section::Promote, it.into())));
         if self.run.world().clock_offset(self.member.ix) != 0 {
             items.push((Section::Restore, self.builder.correct_clock().into()));
         }

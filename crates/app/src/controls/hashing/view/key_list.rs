@@ -26,25 +26,25 @@ pub(super) fn draw(lang: Lang, state: &Hashing, owners: &Owners, is_saved: bool)
         return view;
     }
     let counts = keys_per_master(list, owners);
-    let most = counts.iter().map(|(_, keys)| *keys).max().unwrap_or(1) as f64;
+    let max_count = counts.iter().map(|(_, keys)| *keys).max().unwrap_or(1) as f64;
     let share = |&(master, keys): &(Option<usize>, usize)| MasterShare {
         master: owners.tag(lang, master),
         keys: with_separators(keys),
         percent: percent(keys, list.len()),
-        length: keys as f64 / most,
+        length: keys as f64 / max_count,
     };
     let error = list.to_write.as_ref().and_then(|keys| keys.as_ref().err());
-    let write = if MAX_WRITTEN < list.len() { "key-list-write-first" } else { "key-list-write" };
+    let write_id = if MAX_WRITTEN < list.len() { "key-list-write-first" } else { "key-list-write" };
     KeyListView {
         count: counted(lang, "key-list-count", list.len()),
         masters: counts.iter().map(share).collect(),
-        equal_share: list.len() as f64 / counts.len() as f64 / most,
+        equal_share: list.len() as f64 / counts.len() as f64 / max_count,
         fullest: list.fullest.iter().map(|slot| full_slot(lang, list, slot, owners)).collect(),
         fullest_note: fullest_note(lang, list, owners, &counts),
         growth: growth(lang, list, owners),
         notes: view.notes.into_iter().chain(error.map(|it| error_text(lang, it))).collect(),
         write: (!owners.masters.is_empty() && error.is_none())
-            .then(|| counted(lang, write, list.len().min(MAX_WRITTEN))),
+            .then(|| counted(lang, write_id, list.len().min(MAX_WRITTEN))),
         ..view
     }
 }
@@ -125,14 +125,15 @@ fn fullest_note(
     text(lang, "key-list-tag-share", &args)
 }
 
+/// The keys that would move if one master were added. `None` while a slot has no master.
 fn growth(lang: Lang, list: &KeyList, owners: &Owners) -> Option<Growth> {
     let before: Option<Vec<usize>> = Slot::all().map(|slot| Some(owners.find(slot)?.1)).collect();
     let (before, masters) = (before?, owners.masters.len());
     let after = growth::rebalanced(&before, masters);
-    let new = MasterTag { name: word(lang, "key-list-new-master"), hue: NEW_HUE };
+    let new_master = MasterTag { name: word(lang, "key-list-new-master"), hue: NEW_HUE };
     let ranges = |slots: &[usize]| {
         let range = |run: &[usize]| {
-            let master = owners.masters.get(run[0]).unwrap_or(&new).clone();
+            let master = owners.masters.get(run[0]).unwrap_or(&new_master).clone();
             (master, run.len() as f64 / slots.len() as f64)
         };
         slots.chunk_by(|a, b| a == b).map(range).collect()
@@ -143,7 +144,7 @@ fn growth(lang: Lang, list: &KeyList, owners: &Owners) -> Option<Growth> {
         parts: (to_new as f64 / list.len() as f64, between as f64 / list.len() as f64),
     };
     let counts = [("before", Arg::from(masters)), ("after", (masters + 1).into())];
-    let even = [
+    let even_args = [
         ("slots", Arg::from(percent(1, masters + 1))),
         ("modulo", percent(masters, masters + 1).into()),
     ];
@@ -162,6 +163,6 @@ fn growth(lang: Lang, list: &KeyList, owners: &Owners) -> Option<Growth> {
             ),
             scheme(text(lang, "key-list-with-modulo", &counts), growth::with_modulo(list, masters)),
         ],
-        even_note: text(lang, "key-list-even", &even),
+        even_note: text(lang, "key-list-even", &even_args),
     })
 }

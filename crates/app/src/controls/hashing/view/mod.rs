@@ -64,19 +64,19 @@ pub(crate) struct Owners {
 impl Owners {
     pub(crate) fn of(session: &Session, members: &Members) -> Owners {
         let Some(run) = &session.run else { return Owners::default() };
-        let service = run.world().availability();
-        let (ids, shards) = (service.owners(), slot_owners::shard_numbers(run, members, &service));
+        let availability = run.world().availability();
+        let (master_ixs, shards) = (availability.owners(), slot_owners::shard_numbers(run, members, &availability));
         let tag = |ix| {
-            let place = members.0.iter().position(|member| member.ix == ix);
+            let member_index = members.0.iter().position(|member| member.ix == ix);
             MasterTag {
                 name: run.name_of(ix),
-                hue: slot_owners::hue(place.and_then(|it| shards[it])),
+                hue: slot_owners::hue(member_index.and_then(|it| shards[it])),
             }
         };
-        let span = |span: &SlotSpan| (*span, ids.iter().position(|ix| Some(*ix) == span.owner));
+        let span = |span: &SlotSpan| (*span, master_ixs.iter().position(|ix| Some(*ix) == span.owner));
         Owners {
-            masters: ids.iter().copied().map(tag).collect(),
-            spans: service.spans.iter().map(span).collect(),
+            masters: master_ixs.iter().copied().map(tag).collect(),
+            spans: availability.spans.iter().map(span).collect(),
         }
     }
 

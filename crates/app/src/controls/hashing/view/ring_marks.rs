@@ -30,9 +30,9 @@ pub(super) fn draw(
 
     let counts = state.list().per_slot.chunks(SLOTS_PER_MARK).map(|slots| slots.iter().sum());
     let counts: Vec<usize> = counts.collect();
-    let most = counts.iter().copied().max().unwrap_or(0);
+    let max_count = counts.iter().copied().max().unwrap_or(0);
     // Without a hot slot all marks stay short.
-    let scale = 0.3 * ring.radius / most.max(state.list().len() / 20).max(20) as f64;
+    let scale = 0.3 * ring.radius / max_count.max(state.list().len() / 20).max(20) as f64;
     let outer = ring.radius - ring.master_radius - 4.0;
     let mut paths = vec![String::new(); owners.masters.len() + 1];
     for (slot, count) in Slot::all().step_by(SLOTS_PER_MARK).zip(counts).filter(|it| 0 < it.1) {

@@ -96,6 +96,7 @@ fn bytes_note(lang: Lang, hashed: &str) -> String {
     notes.join(" ")
 }
 
+/// Whether all typed keys share a slot, and the sentence that says so. `None` for a single key.
 fn multi_key_note(lang: Lang, keys: &[String], owners: &Owners) -> Option<(bool, String)> {
     let slots: Vec<Slot> = keys.iter().map(|key| Slot::of(key.as_bytes())).collect();
     let (first, others) = slots.split_first().filter(|(_, others)| !others.is_empty())?;

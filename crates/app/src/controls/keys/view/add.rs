@@ -85,8 +85,8 @@ fn with_parse_note(lang: Lang, panel: &KeysPanel, message: String) -> String {
     });
     // Names that are being typed may have commas between them, or an open brace.
     let may_be_pasted = 1 < lines || list_format::is_json_line(panel.text.trim());
-    let remark = list_format::format_warning(&panel.text).filter(|_| may_be_pasted);
-    match remark.map(|id| if has_key_per_line { id } else { "add-keys-other-format" }) {
+    let warning = list_format::format_warning(&panel.text).filter(|_| may_be_pasted);
+    match warning.map(|id| if has_key_per_line { id } else { "add-keys-other-format" }) {
         Some(id) => format!("{} {message}", word(lang, id)),
         None => message,
     }
@@ -137,7 +137,7 @@ pub(crate) fn preview_text(
     let mut shares: Vec<(Option<usize>, u32)> = Vec::new();
     for &(slot, count) in slots {
         let master = owners.find(slot).map(|(_, master)| master);
-        match shares.iter_mut().rfind(|(own, _)| *own == master) {
+        match shares.iter_mut().rfind(|(share_master, _)| *share_master == master) {
             Some((_, sum)) => *sum += count,
             None => shares.push((master, count)),
         }

@@ -25,6 +25,7 @@ pub(crate) fn route(lang: Lang, name: &[u8], owners: &Owners) -> (String, String
     )
 }
 
+/// The heading for the slots `first..=last`, and a button for each of their first keys.
 pub(super) fn sector(lang: Lang, run: &Run, first: Slot, last: Slot) -> (String, Vec<Button>) {
     let count = run.key_census().range(first, last).total() as usize;
     let args = [

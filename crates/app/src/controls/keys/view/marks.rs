@@ -19,9 +19,9 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
     let Some(run) = &session.run else { return Vec::new() };
     let lang = session.page.lang;
     let log = if session.is_watching_prediction() { run.log() } else { run.timeline().whole_log() };
-    let mut places = [run.index().key_workloads(), run.index().replica_moves()].concat();
-    places.arrange(Ord::cmp);
-    let entries = places.into_iter().filter_map(|place| log.get(place));
+    let mut log_indexes = [run.index().key_workloads(), run.index().replica_moves()].concat();
+    log_indexes.arrange(Ord::cmp);
+    let entries = log_indexes.into_iter().filter_map(|log_index| log.get(log_index));
     let (mut marks, mut free_from) = (Vec::<ActionMark>::new(), 0.0);
     let mut traffic_mark: Option<usize> = None;
     for entry in entries {

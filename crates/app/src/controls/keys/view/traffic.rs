@@ -23,19 +23,19 @@ const MODES: [(TrafficMode, &str); 3] = [
 pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
     let (lang, panel, sections) = (session.page.lang, &session.controls.keys, session.sections());
     let (pinned, is_writing) = (session.controls.pins.selected(), session.is_writing());
-    let waits = session.controls.pins.waits_for_replica;
+    let is_wait_on = session.controls.pins.waits_for_replica;
     let has_switch = sections.has(Section::TopologyRefresh) && session.lessons.active.is_some();
-    let refreshes = has_switch.then(|| has_periodic_refresh(run)).flatten();
+    let refresh_setting = has_switch.then(|| has_periodic_refresh(run)).flatten();
     let (current, hot_key, label) = match actions::traffic(run).map(|it| it.hot_key.as_ref()) {
-        None if refreshes == Some(true) => (TrafficMode::Off, None, "traffic-is-refreshing"),
-        None if waits && !is_writing => (TrafficMode::Off, None, "traffic-is-waiting"),
+        None if refresh_setting == Some(true) => (TrafficMode::Off, None, "traffic-is-refreshing"),
+        None if is_wait_on && !is_writing => (TrafficMode::Off, None, "traffic-is-waiting"),
         None if is_writing => (TrafficMode::Off, None, "traffic-is-writing"),
         None => (TrafficMode::Off, None, "traffic-is-off"),
         Some(None) => (TrafficMode::Even, None, "traffic-is-even"),
         Some(key) => (TrafficMode::Hot, key, "traffic-is-hot"),
     };
     let has_keys = 0 < run.key_census().total().existing();
-    let choose = |mode: TrafficMode, label: String| {
+    let mode_button = |mode: TrafficMode, label: String| {
         let traffic = panel.traffic(run, mode, pinned).filter(|_| has_keys);
         if traffic.is_none() && mode != TrafficMode::Off {
             return Button { label, reason: word(lang, "traffic-needs-key"), ..Button::default() };
@@ -55,11 +55,11 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
     TrafficView {
         label: word(lang, label),
         modes: modes
-            .map(|(mode, id)| Button { is_on: mode == current, ..choose(mode, word(lang, id)) })
+            .map(|(mode, id)| Button { is_on: mode == current, ..mode_button(mode, word(lang, id)) })
             .collect(),
         make_hot: other_key.filter(|_| has_modes).map(|key| {
             let label = text(lang, "traffic-make-hot", &[("key", argument(&key).into())]);
-            choose(TrafficMode::Hot, label)
+            mode_button(TrafficMode::Hot, label)
         }),
         replica_reads: sections.has(Section::ReplicaReads).then(|| {
             let toggle = Message::Keys(KeysMessage::ReplicaReads(!from_replicas));
@@ -73,8 +73,8 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
             )
         }),
         wait: (sections.has(Section::Wait) && pinned.is_some())
-            .then(|| item("traffic-wait", waits, Message::Keys(KeysMessage::Wait(!waits)))),
-        topology_refresh: refreshes.map(|is_on| {
+            .then(|| item("traffic-wait", is_wait_on, Message::Keys(KeysMessage::Wait(!is_wait_on)))),
+        topology_refresh: refresh_setting.map(|is_on| {
             item("traffic-refresh", is_on, Message::Keys(KeysMessage::TopologyRefresh(!is_on)))
         }),
         client_settings: sections.has(Section::Links).then(|| {

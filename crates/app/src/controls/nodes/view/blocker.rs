@@ -16,8 +16,8 @@ impl Blocker {
             Blocker::NoOtherMaster => ("nodes-no-other-master", None),
             Blocker::Down => ("nodes-down", None),
         };
-        let who = session.run.as_ref().zip(node).map(|(run, node)| run.name_of(node));
-        let reason = text(session.page.lang, id, &[("who", who.unwrap_or_default().into())]);
+        let name = session.run.as_ref().zip(node).map(|(run, node)| run.name_of(node));
+        let reason = text(session.page.lang, id, &[("who", name.unwrap_or_default().into())]);
         // A presentation pauses between presses, and its next press waits for the cluster.
         if self.is_temporary() && session.is_paused() && session.lessons.presented().is_none() {
             return format!("{reason} {}", word(session.page.lang, "nodes-paused"));

@@ -15,37 +15,37 @@ use slotlab_engine::sim::World;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::nodes_panel::{Choice, NodesMessage};
 
-pub(super) fn draw(verbs: &LayoutButtons<'_>, run: &Run) -> Option<Choice> {
-    match (verbs.session.controls.nodes.held, verbs.blocker) {
-        (Some((replica, _)), _) => masters_for(verbs, run, replica),
+pub(super) fn draw(builder: &LayoutButtons<'_>, run: &Run) -> Option<Choice> {
+    match (builder.session.controls.nodes.held, builder.blocker) {
+        (Some((replica, _)), _) => masters_for(builder, run, replica),
         (None, Some(Blocker::OpenSlots)) => {
-            next_key(verbs, run, open_transfers(run.world()).first()?)
+            next_key(builder, run, open_transfers(run.world()).first()?)
         }
         (None, _) => None,
     }
 }
 
-fn masters_for(verbs: &LayoutButtons<'_>, run: &Run, replica: ContainerIx) -> Option<Choice> {
-    let (lang, world) = (verbs.session.page.lang, run.world());
-    let own = world.container_of_any_id(world.node(replica)?.cluster().my_master()?)?;
-    let args = [("who", run.name_of(replica).into()), ("master", run.name_of(own).into())];
-    let is_only = drain::replicas(world, own).count() == 1;
-    let id = if is_only { "nodes-replica-only" } else { "nodes-replica-copies" };
-    let drop = |master| Ok(Message::Nodes(NodesMessage::DropReplica(master)));
+fn masters_for(builder: &LayoutButtons<'_>, run: &Run, replica: ContainerIx) -> Option<Choice> {
+    let (lang, world) = (builder.session.page.lang, run.world());
+    let current_master = world.container_of_any_id(world.node(replica)?.cluster().my_master()?)?;
+    let args = [("who", run.name_of(replica).into()), ("master", run.name_of(current_master).into())];
+    let is_only_replica = drain::replicas(world, current_master).count() == 1;
+    let id = if is_only_replica { "nodes-replica-only" } else { "nodes-replica-copies" };
+    let drop_message = |master| Ok(Message::Nodes(NodesMessage::DropReplica(master)));
     let target = |ix| {
-        button(run.name_of(ix), drop(Some(ix)), cluster_commands::replicate(world, replica, ix))
+        button(run.name_of(ix), drop_message(Some(ix)), cluster_commands::replicate(world, replica, ix))
     };
-    let targets = drag::targets(verbs.session, run, replica).ok()?.into_iter().map(target);
+    let targets = drag::targets(builder.session, run, replica).ok()?.into_iter().map(target);
     Some(Choice {
         title: text(lang, "nodes-replica-choose", &args),
         text: text(lang, id, &args),
-        buttons: targets.chain([button(verbs.word("nodes-cancel"), drop(None), None)]).collect(),
+        buttons: targets.chain([button(builder.word("nodes-cancel"), drop_message(None), None)]).collect(),
     })
 }
 
-fn next_key(verbs: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option<Choice> {
+fn next_key(builder: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option<Choice> {
     let (lang, world, Transfer { from, to, slots }) =
-        (verbs.session.page.lang, run.world(), transfer);
+        (builder.session.page.lang, run.world(), transfer);
     let next = open_slots::next_key(world, transfer);
     let count = |ix| {
         let keyspace = world.node(ix)?.keyspace();
@@ -60,13 +60,13 @@ fn next_key(verbs: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option
     ];
     let title = text(lang, "nodes-open-title", &args);
     if let Some(node) = [*from, *to].into_iter().find(|ix| !is_reachable(world, *ix)) {
-        let text = Blocker::Unreachable(node).text(verbs.session);
+        let text = Blocker::Unreachable(node).text(builder.session);
         return Some(Choice { title, text, buttons: Vec::new() });
     }
-    let (left, moved) = (count(*from)?, count(*to)?);
+    let (remaining, moved) = (count(*from)?, count(*to)?);
     args.extend([
         ("moved", with_separators(moved).into()),
-        ("total", with_separators(left + moved).into()),
+        ("total", with_separators(remaining + moved).into()),
     ]);
     args.extend(next.as_ref().map(|(key, _)| ("key", cluster_commands::quote_word(key).into())));
     let mut description =
@@ -77,11 +77,11 @@ fn next_key(verbs: &LayoutButtons<'_>, run: &Run, transfer: &Transfer) -> Option
     }
     let command = next.map(|(_, line)| in_shell(world, *from, &line));
     let step = command.is_some().then_some(Message::Nodes(NodesMessage::MoveNextKey));
-    let step = step.ok_or_else(|| verbs.word("nodes-no-key-left"));
+    let step = step.ok_or_else(|| builder.word("nodes-no-key-left"));
     let finish = Ok(Message::Nodes(NodesMessage::FinishMove));
     let buttons = vec![
-        button(verbs.word("nodes-next-key"), step, command),
-        button(verbs.word("nodes-finish"), finish, finish_commands(lang, world, transfer)?),
+        button(builder.word("nodes-next-key"), step, command),
+        button(builder.word("nodes-finish"), finish, finish_commands(lang, world, transfer)?),
     ];
     Some(Choice { title, text: description, buttons })
 }

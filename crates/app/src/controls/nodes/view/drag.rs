@@ -30,13 +30,13 @@ fn held(
     run: &Run,
     (replica, is_dragged): (ContainerIx, bool),
 ) -> HeldReplicaView {
-    let who = run.name_of(replica);
+    let name = run.name_of(replica);
     let id = if is_dragged { "nodes-replica-drop" } else { "nodes-replica-choose" };
     let (targets, hint) = match targets(session, run, replica) {
-        Ok(targets) => (targets, text(session.page.lang, id, &[("who", who.as_str().into())])),
+        Ok(targets) => (targets, text(session.page.lang, id, &[("who", name.as_str().into())])),
         Err(reason) => (Vec::new(), reason),
     };
-    let target = |ix| (ix, format!("{who} → {}", run.name_of(ix)));
+    let target = |ix| (ix, format!("{name} → {}", run.name_of(ix)));
     HeldReplicaView {
         replica,
         is_dragged,

@@ -25,7 +25,7 @@ pub(crate) fn layout_actions(
     member: &Member,
 ) -> Vec<(Section, Button)> {
     let (buttons, node) = (LayoutButtons::new(session), member.ix);
-    let mut all = match member.own_entry().filter(|_| session.has_tab(ControlTab::Nodes)) {
+    let mut actions = match member.own_entry().filter(|_| session.has_tab(ControlTab::Nodes)) {
         None => Vec::new(),
         Some(me) if member.is_alone() && me.slots.is_empty() => vec![
             (Section::AddMaster, buttons.join(run, "nodes-join-master", node, Role::Master)),
@@ -46,9 +46,9 @@ pub(crate) fn layout_actions(
         ],
     };
     if run.hides_removed() || member.is_responsive() && member.has_met() {
-        all.push((Section::RemoveNode, buttons.remove(run, node)));
+        actions.push((Section::RemoveNode, buttons.remove(run, node)));
     }
-    all
+    actions
 }
 
 /// A button with its message, or with the reason why it is disabled.

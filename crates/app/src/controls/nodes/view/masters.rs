@@ -38,38 +38,38 @@ pub(super) fn draw(
     let (lang, census) = (session.page.lang, run.key_census());
     let mut masters: Vec<Master> =
         members.0.iter().filter_map(|it| master(&census, members, it)).collect();
-    let no_count = if run.has_unknown_keys() { "data-keys-unknown" } else { "nodes-keys-unknown" };
+    let no_count_id = if run.has_unknown_keys() { "data-keys-unknown" } else { "nodes-keys-unknown" };
     if run.has_unknown_keys() {
         masters.iter_mut().for_each(|master| master.keys = None);
     }
     let active = progress.filter(|it| it.is_active());
-    let outcome = active.and_then(|it| Some(it.baseline.owners_after(it.planned.as_ref()?)));
-    if let Some(owners) = &outcome {
+    let final_owners = active.and_then(|it| Some(it.baseline.owners_after(it.planned.as_ref()?)));
+    if let Some(owners) = &final_owners {
         masters.iter_mut().for_each(|master| project(&census, owners, master));
     }
     // Only the table has a sort order, so `None` means that bars are drawn.
     let order = (MAX_BARS < masters.len()).then_some(session.controls.nodes.order);
     order.into_iter().for_each(|order| sort(&mut masters, order));
-    let most = masters.iter().filter_map(|it| it.keys).max().unwrap_or(0);
+    let max_keys = masters.iter().filter_map(|it| it.keys).max().unwrap_or(0);
     let row = |master: &Master| MasterRow {
         node: master.node,
         name: run.name_of(master.node),
         hue: hue(master.node),
         slots: with_separators(master.slots.len().into()),
-        keys: master.keys.map_or_else(|| word(lang, no_count), with_separators),
+        keys: master.keys.map_or_else(|| word(lang, no_count_id), with_separators),
         replicas: master.replicas,
-        percent: percent(master.keys.unwrap_or(0), most),
-        crowded: master.keys.filter(|_| order.is_none()).and_then(|own| {
+        percent: percent(master.keys.unwrap_or(0), max_keys),
+        crowded: master.keys.filter(|_| order.is_none()).and_then(|master_keys| {
             let (label, keys) = crowded(run, &census, &master.slots)?;
-            Some((label, percent(keys.min(own), most)))
+            Some((label, percent(keys.min(master_keys), max_keys)))
         }),
     };
     // The keys are skewed if the slots are balanced but a master has less than 80% of the fullest master's keys.
     let is_skewed = is_balanced(masters.iter().map(|it| it.slots.len()))
-        && masters.iter().filter_map(|it| it.keys).any(|keys| keys * 5 < most * 4);
+        && masters.iter().filter_map(|it| it.keys).any(|keys| keys * 5 < max_keys * 4);
     MastersView {
         title: word(lang, if is_skewed { "nodes-unequal-keys" } else { "nodes-keys-per-master" }),
-        subtitle: outcome.map(|_| word(lang, "nodes-when-it-ends")).unwrap_or_default(),
+        subtitle: final_owners.map(|_| word(lang, "nodes-when-it-ends")).unwrap_or_default(),
         rows: masters.iter().map(row).collect(),
         order,
     }
@@ -78,21 +78,21 @@ pub(super) fn draw(
 /// Returns the member as a master, or `None` if it is a replica or has no known node table entry. A server that has no
 /// slots and has not met any other node is left out too.
 fn master(census: &KeyCensus, members: &Members, member: &Member) -> Option<Master> {
-    // The line is the most current node table entry for the member: its own while it is up, or else usually a peer's.
-    let line = members.current_entry(member).filter(|line| line.master.is_none())?;
-    let follows = |other: &&Member| other.own_entry().is_some_and(|me| me.master == Some(line.id));
-    (!line.slots.is_empty() || member.has_met()).then(|| Master {
+    // This is the most current node table entry for the member: its own while it is up, or else usually a peer's.
+    let entry = members.current_entry(member).filter(|entry| entry.master.is_none())?;
+    let is_its_replica = |other: &&Member| other.own_entry().is_some_and(|me| me.master == Some(entry.id));
+    (!entry.slots.is_empty() || member.has_met()).then(|| Master {
         node: member.ix,
-        slots: SlotSet::clone(&line.slots),
+        slots: SlotSet::clone(&entry.slots),
         keys: census.node(member.ix).dbsize.map(|keys| keys as usize),
-        replicas: members.0.iter().filter(follows).count(),
+        replicas: members.0.iter().filter(is_its_replica).count(),
     })
 }
 
 /// Gives a master the slots and keys that it has when the migration ends.
 fn project(census: &KeyCensus, owners: &[(ContainerIx, SlotSet)], master: &mut Master) {
-    let own = owners.iter().find(|(ix, _)| *ix == master.node);
-    master.slots = own.map_or(SlotSet::EMPTY, |(_, slots)| slots.clone());
+    let final_entry = owners.iter().find(|(ix, _)| *ix == master.node);
+    master.slots = final_entry.map_or(SlotSet::EMPTY, |(_, slots)| slots.clone());
     let ranges = master.slots.ranges().into_iter();
     let keys = ranges.map(|(first, last)| census.range(first, last).existing() as usize).sum();
     master.keys = master.keys.and(Some(keys));
@@ -115,8 +115,8 @@ fn crowded(run: &Run, census: &KeyCensus, slots: &SlotSet) -> Option<(String, us
     // `KeyCounts::total` includes the lost keys, while `existing` counts only the keys that still have a copy.
     let crowded =
         crowded_slots(census.total().total(), |first, last| census.range(first, last).total());
-    let own = crowded.into_iter().filter(|slot| slots.contains(*slot));
-    let (keys, slot) = own.map(|slot| (census.slot(slot).existing() as usize, slot)).max()?;
+    let owned = crowded.into_iter().filter(|slot| slots.contains(*slot));
+    let (keys, slot) = owned.map(|slot| (census.slot(slot).existing() as usize, slot)).max()?;
     let key = run.list_keys(slot, slot, 1).pop()?.name;
     let (tag, mut label) = (hash_tag(&key), with_separators(keys));
     if tag.len() < key.len() {

@@ -17,12 +17,12 @@ use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::nodes_panel::{Comparison, ComparisonRow, MigrationView, Role};
 
 pub(super) fn draw(
-    verbs: &LayoutButtons<'_>,
+    builder: &LayoutButtons<'_>,
     run: &Run,
     progress: &MoveProgress<'_>,
     hue: &dyn Fn(ContainerIx) -> String,
 ) -> Option<MigrationView> {
-    let lang = verbs.session.page.lang;
+    let lang = builder.session.page.lang;
     let transfers = progress.planned.as_ref().unwrap_or(&progress.moved);
     let target = transfers.first()?.to;
     let (moved, keys) = (slot_count(&progress.moved), progress.moved_keys);
@@ -39,7 +39,7 @@ pub(super) fn draw(
         title: title(lang, run, progress, transfers),
         progress: text(lang, if has_total { "nodes-progress" } else { "nodes-moved" }, &args),
         comparison: comparison(lang, progress, hue(target)),
-        next_step: verbs.blocker.is_none().then(|| next_step(verbs, run, transfers)).flatten(),
+        next_step: builder.blocker.is_none().then(|| next_step(builder, run, transfers)).flatten(),
     })
 }
 
@@ -47,7 +47,7 @@ fn title(lang: Lang, run: &Run, progress: &MoveProgress<'_>, transfers: &[Transf
     let (Transfer { from, to, .. }, count) = (&transfers[0], slot_count(transfers));
     let has_left = run.is_removed(*from)
         || run.world().node(*from).is_some_and(|node| node.cluster().known_count() == 1);
-    let (id, who) = match progress.end {
+    let (id, subject) = match progress.end {
         Some(_) if has_left => ("nodes-title-removed", from),
         Some((_, Phase::MoveStopped)) => ("nodes-title-stopped", to),
         None if progress.planned.is_none() => ("nodes-title-several", to),
@@ -56,14 +56,14 @@ fn title(lang: Lang, run: &Run, progress: &MoveProgress<'_>, transfers: &[Transf
         _ => ("nodes-title-several", to),
     };
     // Rounding gives a new master up to one more slot for each master.
-    let part = (2..=5).find(|part| count.abs_diff(usize::from(Slot::COUNT) / part) < *part);
+    let divisor = (2..=5).find(|divisor| count.abs_diff(usize::from(Slot::COUNT) / divisor) < *divisor);
     let args = [
-        ("part", part.unwrap_or(0).into()),
+        ("part", divisor.unwrap_or(0).into()),
         ("count", count.into()),
         ("slots", with_separators(count).into()),
     ];
     let args = [
-        ("who", run.name_of(*who).into()),
+        ("who", run.name_of(*subject).into()),
         ("share", text(lang, "nodes-share", &args).into()),
         ("state", if progress.is_active() { "active" } else { "ended" }.into()),
     ];
@@ -107,22 +107,22 @@ fn comparison(lang: Lang, progress: &MoveProgress<'_>, hue: String) -> Option<Co
 }
 
 /// The suggested follow-up: removing a node that was drained, or adding a replica to a master that received slots.
-fn next_step(verbs: &LayoutButtons<'_>, run: &Run, transfers: &[Transfer]) -> Option<Button> {
-    let (world, sections) = (run.world(), verbs.session.sections());
-    let label = |id, ix| text(verbs.session.page.lang, id, &[("who", run.name_of(ix).into())]);
+fn next_step(builder: &LayoutButtons<'_>, run: &Run, transfers: &[Transfer]) -> Option<Button> {
+    let (world, sections) = (run.world(), builder.session.sections());
+    let label = |id, ix| text(builder.session.page.lang, id, &[("who", run.name_of(ix).into())]);
     let is_member = |ix| world.node(ix).is_some_and(|node| 1 < node.cluster().known_count());
     let mut sources =
         transfers.iter().map(|it| it.from).filter(|_| sections.has(Section::RemoveNode));
     if let Some(drained) = sources.find(|ix| is_member(*ix) && !has_slots(world, *ix)) {
         return Some(Button {
             label: label("nodes-remove-drained", drained),
-            ..verbs.remove(run, drained)
+            ..builder.remove(run, drained)
         });
     }
     let mut targets =
         transfers.iter().map(|it| it.to).filter(|_| sections.has(Section::AddReplica));
     let master =
         targets.find(|ix| has_slots(world, *ix) && replicas(world, *ix).next().is_none())?;
-    let add = verbs.add("nodes-add-replica", Role::Replica(Some(master)));
+    let add = builder.add("nodes-add-replica", Role::Replica(Some(master)));
     Some(Button { label: label("nodes-add-replica-to", master), ..add })
 }

@@ -33,20 +33,20 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelVie
 
 #[inline(never)]
 fn panel(session: &Session, members: &Members) -> NodesPanelView {
-    let verbs = LayoutButtons::new(session);
+    let builder = LayoutButtons::new(session);
     let mut view = NodesPanelView {
         add_server: Button::new(
-            verbs.word("lab-add-node"),
+            builder.word("lab-add-node"),
             Message::Operation(OperationMessage::AddServer),
         ),
-        add_master: verbs.add("nodes-master", Role::Master),
-        add_replica: verbs.add("nodes-replica", Role::Replica(None)),
-        rebalance: verbs.rebalance(),
-        new_cluster: button(verbs.word("nodes-new"), Ok(Message::Topic(Topic::Build)), None),
-        move_slots: verbs
+        add_master: builder.add("nodes-master", Role::Master),
+        add_replica: builder.add("nodes-replica", Role::Replica(None)),
+        rebalance: builder.rebalance(),
+        new_cluster: button(builder.word("nodes-new"), Ok(Message::Topic(Topic::Build)), None),
+        move_slots: builder
             .move_slots(session.run.as_ref().and_then(|it| cluster::entry_node(it.world()))),
-        note: note(&verbs),
-        error: error(&verbs),
+        note: note(&builder),
+        error: error(&builder),
         form: None,
         choice: None,
         masters: MastersView::default(),
@@ -55,8 +55,8 @@ fn panel(session: &Session, members: &Members) -> NodesPanelView {
     let has_empty_master = cluster::masters(run.world()).any(|ix| !has_slots(run.world(), ix));
     view.rebalance.is_on = has_empty_master && view.rebalance.message.is_some();
     let (hue, progress) = (hues(run, members), progress(session, run));
-    view.form = session.controls.nodes.form.as_ref().map(|it| move_form::draw(&verbs, run, it));
-    view.choice = choice::draw(&verbs, run);
+    view.form = session.controls.nodes.form.as_ref().map(|it| move_form::draw(&builder, run, it));
+    view.choice = choice::draw(&builder, run);
     view.masters = masters::draw(session, run, members, progress.as_ref(), &hue);
     view
 }
@@ -92,25 +92,25 @@ fn progress<'a>(session: &Session, run: &'a Run) -> Option<MoveProgress<'a>> {
 fn hues<'a>(run: &Run, members: &'a Members) -> impl Fn(ContainerIx) -> String + 'a {
     let shards = slot_owners::shard_numbers(run, members, &run.world().availability());
     move |ix| {
-        let place = members.0.iter().position(|member| member.ix == ix);
-        slot_owners::hue(place.and_then(|place| shards[place])).to_owned()
+        let index = members.0.iter().position(|member| member.ix == ix);
+        slot_owners::hue(index.and_then(|index| shards[index])).to_owned()
     }
 }
 
 /// The note that says what blocks changes, and how many are queued.
-fn note(verbs: &LayoutButtons<'_>) -> String {
-    let (session, count) = (verbs.session, verbs.session.controls.nodes.queue.len());
+fn note(builder: &LayoutButtons<'_>) -> String {
+    let (session, count) = (builder.session, builder.session.controls.nodes.queue.len());
     let reason = Request::Add(Role::Master).blocker(session).map(|it| it.text(session));
     let queued =
         (0 < count).then(|| text(session.page.lang, "nodes-queued", &[("count", count.into())]));
     reason.into_iter().chain(queued).collect::<Vec<_>>().join(" ")
 }
 
-fn error(verbs: &LayoutButtons<'_>) -> String {
-    let panel = &verbs.session.controls.nodes;
+fn error(builder: &LayoutButtons<'_>) -> String {
+    let panel = &builder.session.controls.nodes;
     match &panel.change {
-        _ if panel.is_cancelled => verbs.word("nodes-queue-cancelled"),
-        Some(change) if change.has_failed => verbs.word("nodes-failed"),
+        _ if panel.is_cancelled => builder.word("nodes-queue-cancelled"),
+        Some(change) if change.has_failed => builder.word("nodes-failed"),
         _ => String::new(),
     }
 }

@@ -62,8 +62,8 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
     let is_lost = copies.first().is_some_and(|it| it.state == CopyState::Lost);
     let lost_write = lost_write.filter(|_| is_lost && session.embed.figure.is_some());
     let only_on = copies.split_first().and_then(|(master, others)| {
-        let lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
-        (lag && !others.is_empty()).then(|| run.name_of(master.node))
+        let all_lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
+        (all_lag && !others.is_empty()).then(|| run.name_of(master.node))
     });
     let is_selected = session.controls.pins.selected() == Some(key);
     let opens_row = (is_selected && session.is_pin_row_collapsed())
@@ -116,13 +116,13 @@ fn strip(session: &Session, run: &Run, members: &Members, selected: &[u8]) -> Pi
     }
 }
 
-fn request_button(session: &Session, label: String, key: &[u8], verb: KeyOperation) -> Button {
-    let message = match verb {
+fn request_button(session: &Session, label: String, key: &[u8], operation: KeyOperation) -> Button {
+    let message = match operation {
         KeyOperation::Write => PinsMessage::Write,
         KeyOperation::Read(replica) => PinsMessage::Read(replica),
         KeyOperation::Delete => PinsMessage::Delete(key.to_vec()),
     };
-    let line = session.pin_request(key, verb).and_then(|it| it.line(session.run.as_ref()?));
+    let line = session.pin_request(key, operation).and_then(|it| it.line(session.run.as_ref()?));
     Button { commands: Vec::from_iter(line), ..Button::new(label, Message::Pins(message)) }
 }
 

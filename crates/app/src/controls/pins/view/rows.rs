@@ -25,7 +25,7 @@ pub(super) fn draw(session: &Session, run: &Run, members: &Members, key: &[u8]) 
             tag: MasterTag { name: run.name_of(copy.node), hue: slot_owners::hue(shard) },
             is_selected: selected.is_some_and(|it| it.node == copy.node),
         };
-        let equal = rows.iter_mut().find(|(state, row)| {
+        let matching_row = rows.iter_mut().find(|(state, row)| {
             row.is_replica
                 && copy.is_replica
                 && *state == copy.state
@@ -35,7 +35,7 @@ pub(super) fn draw(session: &Session, run: &Run, members: &Members, key: &[u8]) 
                     key,
                 )
         });
-        if let Some((_, row)) = equal {
+        if let Some((_, row)) = matching_row {
             row.nodes.push(node);
             continue;
         }

@@ -28,7 +28,7 @@ enum JoinState {
     NotMet,
     /// It has started to meet the other nodes, but not all of them know it yet.
     Meeting,
-    /// It is a master with fewer slots than its even share, `due`.
+    /// It is a master with fewer slots than its even share, `fair_share`.
     TooFewSlots { slots: u16, fair_share: u16 },
     /// It has too few slots, and a slot was left migrating or importing with no command running to finish the move.
     OpenSlot,
@@ -82,12 +82,12 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
     let Some(state) = join_state(run, members, member) else { return Vec::new() };
     let Some(contact) = other_member(members, member) else { return Vec::new() };
     let address = |member: &Member| address(run.world(), member.ix);
-    let (mine, theirs) = (address(member), address(contact));
-    let why_not = match state {
+    let (new_address, contact_address) = (address(member), address(contact));
+    let disabled_reason = match state {
         JoinState::Meeting => Some("action-why-not-met"),
         _ => run.busy().map(|_| "action-why-busy"),
     };
-    let typed = |label: &str, description: &str, command: String| {
+    let command_button = |label: &str, description: &str, command: String| {
         let button = Button {
             description: text(lang, description, &[]),
             commands: vec![command.clone()],
@@ -96,25 +96,25 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
                 Message::Console(ConsoleMessage::RunLine(command)),
             )
         };
-        match why_not {
+        match disabled_reason {
             Some(reason) => button.disabled(text(lang, reason, &[])),
             None => button,
         }
     };
     let manager = cluster_manager(run.world(), contact.ix);
-    let add = format!("{manager} add-node {mine} {theirs}");
-    let give = format!("{manager} rebalance {theirs} --cluster-use-empty-masters");
+    let add = format!("{manager} add-node {new_address} {contact_address}");
+    let rebalance = format!("{manager} rebalance {contact_address} --cluster-use-empty-masters");
     match state {
         JoinState::NotMet => vec![
-            typed("action-add-master", "action-add-master-says", add.clone()),
-            typed("action-add-replica", "action-add-replica-says", add + " --cluster-slave"),
+            command_button("action-add-master", "action-add-master-says", add.clone()),
+            command_button("action-add-replica", "action-add-replica-says", add + " --cluster-slave"),
         ],
         JoinState::Meeting | JoinState::TooFewSlots { .. } => {
-            vec![typed("action-give-slots", "action-give-slots-says", give)]
+            vec![command_button("action-give-slots", "action-give-slots-says", rebalance)]
         }
         JoinState::OpenSlot => {
-            let fix = format!("{manager} fix {theirs}");
-            let button = typed("action-fix", "action-fix-says", fix);
+            let fix = format!("{manager} fix {contact_address}");
+            let button = command_button("action-fix", "action-fix-says", fix);
             vec![match why_not_fixable(lang, run, contact.ix) {
                 Some(reason) => button.disabled(reason),
                 None => button,
@@ -131,35 +131,35 @@ fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState
         return Some(if member.is_joining() { JoinState::Meeting } else { JoinState::NotMet });
     }
     // A failed master counts as long as it has slots, that is, until another node has taken them over.
-    let master = |line: &&NodeTableEntry| {
-        line.flags.has(Flags::MASTER) && (!line.flags.has(Flags::FAIL) || !line.slots.is_empty())
+    let counts_as_master = |entry: &&NodeTableEntry| {
+        entry.flags.has(Flags::MASTER) && (!entry.flags.has(Flags::FAIL) || !entry.slots.is_empty())
     };
-    let masters = member.entries().iter().filter(master).count();
+    let masters = member.entries().iter().filter(counts_as_master).count();
     let (slots, fair_share) = (me.slots.len(), Slot::COUNT / u16::try_from(masters).ok()?);
     // `rebalance` ignores an imbalance of up to two percent.
     if u32::from(fair_share) * 100 <= u32::from(slots) * 102 {
         return None;
     }
     let mut clusters = run.world().nodes().map(|(_, node)| node.cluster());
-    let open = |own: &Cluster| own.all_migrating().chain(own.all_importing()).next().is_some();
+    let has_open_slot = |view: &Cluster| view.all_migrating().chain(view.all_importing()).next().is_some();
     Some(match (is_known(members, me), run.busy()) {
         (false, _) => JoinState::Meeting,
-        (true, None) if clusters.any(open) => JoinState::OpenSlot,
+        (true, None) if clusters.any(has_open_slot) => JoinState::OpenSlot,
         (true, _) => JoinState::TooFewSlots { slots, fair_share },
     })
 }
 
 /// Finds another responsive node that is a member of the cluster.
 fn other_member<'a>(members: &'a Members<'a>, member: &Member) -> Option<&'a Member<'a>> {
-    let is_in = |other: &&Member| other.is_responsive() && other.has_met();
-    members.0.iter().filter(is_in).find(|other| other.ix != member.ix)
+    let is_member = |other: &&Member| other.is_responsive() && other.has_met();
+    members.0.iter().filter(is_member).find(|other| other.ix != member.ix)
 }
 
 /// Whether every responsive member has completed the handshake with the node and reports the cluster as ok.
 fn is_known(members: &Members, me: &NodeTableEntry) -> bool {
-    let met =
-        |line: &NodeTableEntry| !line.flags.has(Flags::HANDSHAKE) && !line.flags.has(Flags::NOADDR);
-    let knows = |other: &Member| other.entry_for(me.id).is_some_and(|line| met(&line));
+    let is_met =
+        |entry: &NodeTableEntry| !entry.flags.has(Flags::HANDSHAKE) && !entry.flags.has(Flags::NOADDR);
+    let knows = |other: &Member| other.entry_for(me.id).is_some_and(|entry| is_met(&entry));
     let others = members.0.iter().filter(|other| other.is_responsive() && other.has_met());
     others.into_iter().all(|other| other.cluster_ok == Some(true) && knows(other))
 }

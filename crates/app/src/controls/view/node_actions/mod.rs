@@ -104,6 +104,7 @@ impl<'a> NodeActionBuilder<'a> {
     pub(crate) fn has_master(&self) -> bool {
         self.members.master_of(self.member).is_some()
     }
+    /// The message id of the reason to disable a button, if the server is not running.
     fn is_off(&self) -> Option<&'static str> {
         (self.member.state == ProcessState::Off).then_some("act-why-not-running")
     }
@@ -114,8 +115,8 @@ impl<'a> NodeActionBuilder<'a> {
         let outer = spec.container(self.ix())?.parent.unwrap_or(self.ix());
         containers(spec).contains(&outer).then_some(outer)
     }
-    fn names(&self, all: &[ContainerIx]) -> String {
-        all.iter().map(|&ix| self.run.name_of(ix)).collect::<Vec<_>>().join(", ")
+    fn names(&self, nodes: &[ContainerIx]) -> String {
+        nodes.iter().map(|&ix| self.run.name_of(ix)).collect::<Vec<_>>().join(", ")
     }
 
     /// An enabled button. `label` and `description` are message ids.
@@ -172,15 +173,15 @@ impl<'a> NodeActionBuilder<'a> {
     }
 
     pub(crate) fn pause(&self) -> Button {
-        let paused = self.member.state == ProcessState::Paused;
-        let (label, description, signal, action) = if paused {
+        let is_paused = self.member.state == ProcessState::Paused;
+        let (label, description, signal, action) = if is_paused {
             ("act-resume", "action-resume-says", "CONT", Action::Resume(self.ix()))
         } else {
             ("act-pause", "action-pause-says", "STOP", Action::Pause(self.ix()))
         };
-        let silent = (!paused && !self.member.is_responsive()).then_some("act-why-not-running");
+        let disabled_reason = (!is_paused && !self.member.is_responsive()).then_some("act-why-not-running");
         let command = self.signal(signal);
-        self.disabled_if(silent, self.action(label, description, command, Message::Act(action)))
+        self.disabled_if(disabled_reason, self.action(label, description, command, Message::Act(action)))
     }
 
     pub(crate) fn restart(&self) -> Button {
@@ -220,7 +221,7 @@ impl<'a> NodeActionBuilder<'a> {
     /// The button that crashes the process. Its description follows the container's restart policy.
     fn crash(&self) -> Button {
         let spec = self.run.world().spec();
-        let policy = spec.container(self.ix()).map(|own| own.restart).unwrap_or_default();
+        let policy = spec.container(self.ix()).map(|container_spec| container_spec.restart).unwrap_or_default();
         let description = match policy {
             Restart::No => "action-crash-stays",
             Restart::Always => "action-crash-always",
@@ -308,8 +309,8 @@ impl<'a> NodeActionBuilder<'a> {
         )
     }
 
-    fn change_clock(&self, by: i64, corrects: bool) -> Button {
-        let (label, description, command, change) = match (corrects, 0 < by) {
+    fn change_clock(&self, jump_ms: i64, is_reset: bool) -> Button {
+        let (label, description, command, change) = match (is_reset, 0 < jump_ms) {
             (true, true) => (
                 "action-clock-right",
                 "action-clock-right-says",
@@ -320,13 +321,13 @@ impl<'a> NodeActionBuilder<'a> {
                 "action-clock-ahead",
                 "action-clock-ahead-says",
                 "date -s '+1 minute'",
-                ClockChange::Jump(by),
+                ClockChange::Jump(jump_ms),
             ),
             (_, false) => (
                 "action-clock-back",
                 "action-clock-back-says",
                 "date -s '-1 minute'",
-                ClockChange::Jump(by),
+                ClockChange::Jump(jump_ms),
             ),
         };
         let msg = Message::Act(Action::Clock { node: self.ix(), change });
@@ -337,29 +338,29 @@ impl<'a> NodeActionBuilder<'a> {
     /// The manual failover as offered on a master, where users look for it. The command is still sent to one of its
     /// replicas.
     pub(crate) fn failover_to_replica(&self) -> Option<Button> {
-        let follows = |other: &&Member| {
-            let master = self.members.master_of(other).map(|place| self.members.0[place].ix);
+        let is_its_replica = |other: &&Member| {
+            let master = self.members.master_of(other).map(|index| self.members.0[index].ix);
             master == Some(self.ix()) && other.is_responsive()
         };
-        let heir = self.members.0.iter().find(follows).filter(|_| self.member.is_responsive())?.ix;
-        let command = format!("{} cluster failover", cli(self.run.world(), heir));
+        let replica = self.members.0.iter().find(is_its_replica).filter(|_| self.member.is_responsive())?.ix;
+        let command = format!("{} cluster failover", cli(self.run.world(), replica));
         let (label, description, msg) = (
             "act-hand-over",
             "act-hand-over-says",
             Message::Console(ConsoleMessage::RunLine(command.clone())),
         );
-        Some(self.action_with(label, description, command, msg, &[heir]))
+        Some(self.action_with(label, description, command, msg, &[replica]))
     }
 
     /// The other running servers that use this container's network namespace, and so lose their network with it.
     fn network_dependents(&self, container: ContainerIx) -> Vec<ContainerIx> {
         let spec = self.run.world().spec();
-        let home = spec.container(self.ix()).map(|own| own.namespace);
-        let owner = home.and_then(|home| spec.namespaces.get(usize::from(home.0))?.owner);
-        let shares = |ix: &ContainerIx| spec.container(*ix).map(|own| own.namespace) == home;
+        let namespace_ix = spec.container(self.ix()).map(|container_spec| container_spec.namespace);
+        let owner = namespace_ix.and_then(|namespace_ix| spec.namespaces.get(usize::from(namespace_ix.0))?.owner);
+        let shares_namespace = |ix: &ContainerIx| spec.container(*ix).map(|container_spec| container_spec.namespace) == namespace_ix;
         let servers = self.run.shown_servers().iter().copied();
         if owner == Some(container) {
-            servers.filter(|ix| shares(ix) && self.is_other_server(*ix)).collect()
+            servers.filter(|ix| shares_namespace(ix) && self.is_other_server(*ix)).collect()
         } else {
             Vec::new()
         }

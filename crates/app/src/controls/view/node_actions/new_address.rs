@@ -8,34 +8,34 @@ use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 
-pub(super) fn of_node(at: &NodeActionBuilder<'_>, keeps_disk: bool) -> Button {
-    let (name, own) = (at.run.world().name(at.ix()), [at.ix()]);
+pub(super) fn of_node(builder: &NodeActionBuilder<'_>, keeps_disk: bool) -> Button {
+    let (name, nodes) = (builder.run.world().name(builder.ix()), [builder.ix()]);
     if keeps_disk {
-        return button(at, FaultKind::NewAddress, "new-address-says", name, &own);
+        return button(builder, FaultKind::NewAddress, "new-address-says", name, &nodes);
     }
     let args = format!("{name} no-disk");
-    button(at, FaultKind::NewAddressWithoutDisk, "new-address-no-disk-says", &args, &own)
+    button(builder, FaultKind::NewAddressWithoutDisk, "new-address-no-disk-says", &args, &nodes)
 }
 
-pub(super) fn of_all(at: &NodeActionBuilder<'_>) -> Button {
-    let servers = at.run.shown_servers().iter().copied();
-    let running: Vec<ContainerIx> = servers.filter(|ix| at.run.world().is_up(*ix)).collect();
-    button(at, FaultKind::NewAddressForAll, "new-address-all-says", "all", &running)
+pub(super) fn of_all(builder: &NodeActionBuilder<'_>) -> Button {
+    let servers = builder.run.shown_servers().iter().copied();
+    let running: Vec<ContainerIx> = servers.filter(|ix| builder.run.world().is_up(*ix)).collect();
+    button(builder, FaultKind::NewAddressForAll, "new-address-all-says", "all", &running)
 }
 
-/// `says` is the message ID of the description, and `args` are the arguments of the directive.
+/// `description` is a message ID, and `args` are the arguments of the directive.
 fn button(
-    at: &NodeActionBuilder<'_>,
+    builder: &NodeActionBuilder<'_>,
     kind: FaultKind,
     description: &str,
     args: &str,
     nodes: &[ContainerIx],
 ) -> Button {
-    let (world, label) = (at.run.world(), kind.names().label);
+    let (world, label) = (builder.run.world(), kind.names().label);
     let keeps_disk = kind != FaultKind::NewAddressWithoutDisk;
-    let button = at.disabled_if(
+    let button = builder.disabled_if(
         nodes.is_empty().then_some("act-why-not-running"),
-        at.action(
+        builder.action(
             label,
             description,
             format!("SLOTLAB NEW-ADDRESS {args}"),
@@ -43,7 +43,7 @@ fn button(
         ),
     );
     match nodes.iter().find_map(|&ix| world.address_obstacle(ix)) {
-        Some(why) => button.disabled(refusal(at.lang, &why, &|ix| at.run.name_of(ix))),
+        Some(obstacle) => button.disabled(refusal(builder.lang, &obstacle, &|ix| builder.run.name_of(ix))),
         None => button,
     }
 }

@@ -10,23 +10,23 @@ use slotlab_ui_protocol::view::button::Button;
 const MAX_MASTERS: usize = 6;
 
 /// Returns a button for each other master with slots, or none unless the node is a running replica.
-pub(super) fn buttons(at: &NodeActionBuilder<'_>) -> Vec<Button> {
-    let Some(own) = at.members.master_of(at.member).filter(|_| at.member.is_responsive()) else {
+pub(super) fn buttons(builder: &NodeActionBuilder<'_>) -> Vec<Button> {
+    let Some(master_index) = builder.members.master_of(builder.member).filter(|_| builder.member.is_responsive()) else {
         return Vec::new();
     };
     let has_slots = |other: &&Member| {
         other.is_responsive() && other.own_entry().is_some_and(|me| !me.slots.is_empty())
     };
-    let masters: Vec<&Member> = at.members.0.iter().filter(has_slots).collect();
+    let masters: Vec<&Member> = builder.members.0.iter().filter(has_slots).collect();
     let button = |master: &&Member| {
-        let command = replicate(at.run.world(), at.ix(), master.ix)
-            .filter(|_| master.ix != at.members.0[own].ix)?;
+        let command = replicate(builder.run.world(), builder.ix(), master.ix)
+            .filter(|_| master.ix != builder.members.0[master_index].ix)?;
         let (label, description, msg) = (
             "act-replicate",
             "act-replicate-says",
             Message::Console(ConsoleMessage::RunLine(command.clone())),
         );
-        Some(at.action_with(label, description, command, msg, &[master.ix]))
+        Some(builder.action_with(label, description, command, msg, &[master.ix]))
     };
     masters.iter().filter(|_| masters.len() <= MAX_MASTERS).filter_map(button).collect()
 }

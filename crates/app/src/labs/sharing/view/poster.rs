@@ -24,6 +24,6 @@ pub(crate) fn of(stage: &Stage) -> String {
         let name = disc.typeface.map(|_| disc.name.replace(['_', ','], " ")).unwrap_or_default();
         format!("{},{:.0},{:.0} {:.0},{name}", disc.class, disc.radius, disc.at.x, disc.at.y)
     });
-    let all: Vec<String> = arcs.chain(nodes).collect();
-    if all.len() <= MAX_SHAPES { all.join("_") } else { String::new() }
+    let shapes: Vec<String> = arcs.chain(nodes).collect();
+    if shapes.len() <= MAX_SHAPES { shapes.join("_") } else { String::new() }
 }

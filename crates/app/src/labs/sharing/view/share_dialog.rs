@@ -46,8 +46,8 @@ pub fn share(session: &Session) -> Option<Share> {
             .sharing_note(lang)
             .filter(|_| session.navigation.topic == Topic::Build);
         let timeline = session.original_run().map(Run::timeline);
-        let omits = timeline.is_some_and(|it| it.applied_actions().len() < it.actions().len());
-        let omission = omits.then(|| word(lang, "share-omits-later"));
+        let omits_actions = timeline.is_some_and(|it| it.applied_actions().len() < it.actions().len());
+        let omission = omits_actions.then(|| word(lang, "share-omits-later"));
         Share {
             note: note.into_iter().chain(omission).chain([length]).collect::<Vec<_>>().join(" "),
             link: Some(link),
@@ -71,19 +71,19 @@ pub fn opening(session: &Session) -> Option<OpeningView> {
     let lang = session.page.lang;
     Some(match session.opening.as_ref()? {
         // Show no progress for a recording that opens quickly.
-        Opening::Replaying(playing) if playing.elapsed_us < PROGRESS_DELAY_US => return None,
-        Opening::Replaying(playing) => {
-            let (done, of) = playing.replay.progress();
+        Opening::Replaying(replaying) if replaying.elapsed_us < PROGRESS_DELAY_US => return None,
+        Opening::Replaying(replaying) => {
+            let (done, total) = replaying.replay.progress();
             let seconds = |micros: u64| format!("{}.{}", micros / 1_000_000, micros / 100_000 % 10);
-            let args = [("done", seconds(done).into()), ("of", seconds(of).into())];
+            let args = [("done", seconds(done).into()), ("of", seconds(total).into())];
             OpeningView {
                 title: word(
                     lang,
-                    if playing.is_new_run() { "opening-start" } else { "opening-title" },
+                    if replaying.is_new_run() { "opening-start" } else { "opening-title" },
                 ),
                 status: text(lang, "opening-says", &args),
                 fix: String::new(),
-                percent: Some(done * 100 / of.max(1)),
+                percent: Some(done * 100 / total.max(1)),
                 close_label: word(lang, "opening-cancel"),
             }
         }
@@ -98,54 +98,54 @@ pub fn opening(session: &Session) -> Option<OpeningView> {
 /// The side panel's card that says where a shared run came from.
 pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
     let lang = session.page.lang;
-    let (guest, run) = (session.sharing.shared_run.as_ref()?, session.run.as_ref()?);
+    let (shared_run, run) = (session.sharing.shared_run.as_ref()?, session.run.as_ref()?);
     let is_solution = session.learning.challenges.is_watched(session.labs.open().lab);
     Some(SharedRunCard {
         title: word(lang, "shared-run-title"),
-        greeting: (guest.shows_notice && session.tools.what_if.watching.is_none()).then(|| {
-            match &guest.student {
+        greeting: (shared_run.shows_notice && session.tools.what_if.watching.is_none()).then(|| {
+            match &shared_run.student {
                 _ if is_solution => word(lang, "challenges-watching"),
-                Some((name, way)) => {
-                    let more = if MAX_ACTIONS < way.len() { " …" } else { "" };
-                    let way = if way.is_empty() {
+                Some((name, actions)) => {
+                    let ellipsis = if MAX_ACTIONS < actions.len() { " …" } else { "" };
+                    let actions = if actions.is_empty() {
                         word(lang, "grade-nothing")
                     } else {
-                        way[..way.len().min(MAX_ACTIONS)].join(" → ") + more
+                        actions[..actions.len().min(MAX_ACTIONS)].join(" → ") + ellipsis
                     };
-                    let at = seconds(run.zero(), guest.at);
+                    let at = seconds(run.zero(), shared_run.at);
                     text(
                         lang,
                         "shared-run-student",
-                        &[("name", name.as_str().into()), ("way", way.into()), ("at", at.into())],
+                        &[("name", name.as_str().into()), ("way", actions.into()), ("at", at.into())],
                     )
                 }
                 None => word(
                     lang,
-                    if guest.previous_lab.is_some() { "shared-run-greeting" } else { "shared-run-first" },
+                    if shared_run.previous_lab.is_some() { "shared-run-greeting" } else { "shared-run-first" },
                 ),
             }
         }),
-        is_hand_in: guest.student.is_some() && !is_solution,
-        summary: shared_run_summary(lang, guest, run),
+        is_hand_in: shared_run.student.is_some() && !is_solution,
+        summary: shared_run_summary(lang, shared_run, run),
         files: word(
             lang,
             if session.editor.is_blank() { "shared-run-no-files" } else { "shared-run-came-with-files" },
         ),
-        return_message: guest
+        return_message: shared_run
             .previous_lab
             .filter(|_| !is_solution)
             .map(|lab| Message::LabStore(LabStoreMessage::Open(lab))),
-        replay_check: guest
+        replay_check: shared_run
             .matches_fingerprint
             .map(|same| (same, word(lang, if same { "shared-run-same" } else { "shared-run-differs" }))),
     })
 }
 
-fn shared_run_summary(lang: Lang, guest: &SharedRun, run: &Run) -> String {
-    let at = seconds(run.zero(), guest.at);
+fn shared_run_summary(lang: Lang, shared_run: &SharedRun, run: &Run) -> String {
+    let at = seconds(run.zero(), shared_run.at);
     let args = [
         ("servers", run.shown_servers().len().into()),
-        ("actions", guest.action_count.into()),
+        ("actions", shared_run.action_count.into()),
         ("at", at.into()),
     ];
     text(lang, "shared-run-what", &args)

@@ -62,7 +62,7 @@ impl Transition {
     }
 }
 
-/// An entry of the undo or redo stack: the action (`deed`) and the transition that reverses it (`way`).
+/// An entry of the undo or redo stack: the action and the transition that reverses it.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct UndoStep {
     #[serde(rename = "deed")]
@@ -158,8 +158,8 @@ impl UndoHistory {
         matches!(self.toast(), Some(UndoToast::Forked(_)))
     }
     /// Shows the toast for a finished slot move.
-    pub(crate) fn show_slots_moved(&mut self, arrival: CompletedMigration, date: u64) {
-        self.toast = Some((UndoToast::SlotsMoved(arrival), date));
+    pub(crate) fn show_slots_moved(&mut self, migration: CompletedMigration, date: u64) {
+        self.toast = Some((UndoToast::SlotsMoved(migration), date));
     }
     /// Called when the cursor moves. Hides the toast about an unanswered command, which does not apply to another
     /// moment.
@@ -183,23 +183,23 @@ impl UndoHistory {
             _ => false,
         }
     }
-    /// Expires the toast. While time is paused (`still`), a toast that waits for time to advance stays, and so does the
-    /// one that leads back from a command sent in the past. `tight` means that the window has little room.
-    pub(crate) fn expire_toast(&mut self, date: u64, still: bool, tight: bool) {
-        if still && (self.needs_time() || self.sent_command_in_past()) {
+    /// Expires the toast. While time is paused, a toast that waits for time to advance stays, and so does the
+    /// one that leads back from a command sent in the past. `is_small` means that the window has little room.
+    pub(crate) fn expire_toast(&mut self, date: u64, is_paused: bool, is_small: bool) {
+        if is_paused && (self.needs_time() || self.sent_command_in_past()) {
             self.toast = self.toast.map(|(toast, _)| (toast, date));
         }
-        let long = if tight { SHORT_TOAST_MS } else { TOAST_MS };
-        self.toast = self.toast.filter(|(_, since)| date < since + long);
+        let duration_ms = if is_small { SHORT_TOAST_MS } else { TOAST_MS };
+        self.toast = self.toast.filter(|(_, since)| date < since + duration_ms);
     }
     /// Updates the steps after a lab's ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         for step in self.done.iter_mut().chain(&mut self.undone) {
             match &mut step.transition {
-                Transition::OpenRun(spot) | Transition::RestoreLab { open: spot, .. }
-                    if spot.lab == from =>
+                Transition::OpenRun(run_ref) | Transition::RestoreLab { open: run_ref, .. }
+                    if run_ref.lab == from =>
                 {
-                    spot.lab = to
+                    run_ref.lab = to
                 }
                 Transition::RestoreName(lab, _) if *lab == from => *lab = to,
                 Transition::OpenRun(_)

@@ -18,19 +18,19 @@ impl UndoHistory {
 
     /// The history as packed text for saving; empty if there are no steps.
     pub(crate) fn to_text(&self) -> String {
-        let mut room = MAX_BYTES;
-        let mut told = |steps: &[UndoStep]| -> Vec<String> {
+        let mut bytes_left = MAX_BYTES;
+        let mut json_steps = |steps: &[UndoStep]| -> Vec<String> {
             let steps = steps.iter().rev().filter_map(|step| serde_json::to_string(step).ok());
             let fits = |json: &String| {
-                let left = room.checked_sub(json.len());
-                room = left.unwrap_or(0);
+                let left = bytes_left.checked_sub(json.len());
+                bytes_left = left.unwrap_or(0);
                 left.is_some()
             };
-            let mut told: Vec<String> = steps.take_while(fits).collect();
-            told.reverse();
-            told
+            let mut json_steps: Vec<String> = steps.take_while(fits).collect();
+            json_steps.reverse();
+            json_steps
         };
-        let (done, undone) = (told(&self.done), told(&self.undone));
+        let (done, undone) = (json_steps(&self.done), json_steps(&self.undone));
         if done.is_empty() && undone.is_empty() {
             String::new()
         } else {
@@ -67,9 +67,9 @@ impl UndoHistories {
             return false;
         }
         let next = self.others.remove(&lab).unwrap_or_else(|| UndoHistory::read(saved));
-        let mut before = std::mem::replace(current, next);
-        before.hide_toast();
-        self.others.insert(std::mem::replace(&mut self.open, lab), before);
+        let mut previous = std::mem::replace(current, next);
+        previous.hide_toast();
+        self.others.insert(std::mem::replace(&mut self.open, lab), previous);
         true
     }
 
@@ -88,12 +88,12 @@ impl UndoHistories {
 
     /// Updates all histories after a lab's ID has changed.
     pub(crate) fn renumber(&mut self, current: &mut UndoHistory, from: LabId, to: LabId) {
-        if let Some(past) = self.others.remove(&from) {
-            self.others.insert(to, past);
+        if let Some(history) = self.others.remove(&from) {
+            self.others.insert(to, history);
         }
         if self.open == from {
             self.open = to;
         }
-        self.others.values_mut().chain([current]).for_each(|past| past.renumber(from, to));
+        self.others.values_mut().chain([current]).for_each(|history| history.renumber(from, to));
     }
 }

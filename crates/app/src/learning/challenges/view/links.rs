@@ -14,12 +14,12 @@ use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_ui_protocol::view::share::Share;
 
 pub(super) fn share(session: &Session) -> Option<ShareChallenge> {
-    let (lang, class, state) = (session.page.lang, &session.lessons, session.lesson_state());
-    let lesson = class.open_challenge()?;
+    let (lang, lessons, state) = (session.page.lang, &session.lessons, session.lesson_state());
+    let lesson = lessons.open_challenge()?;
     let (score, solution) = if state.open_attempt().is_some() {
         (state.best_score(), state.best_solution().filter(|_| !state.withholds_solutions()))
     } else {
-        let best = class.results().best(&lesson.id);
+        let best = lessons.results().best(&lesson.id);
         (best.map(|it| it.score), best.and_then(|it| HandIn::read(it.solution.as_ref()?).ok()))
     };
     let includes_solution =
@@ -59,8 +59,8 @@ pub(super) fn target(session: &Session, lesson: &Lesson) -> Option<String> {
     let target = received.saved.target?;
     let (Target::Claimed(score) | Target::Verified(score)) = target;
     let id = match session.lesson_state().best_score() {
-        Some(own) if own < score => "challenges-beaten",
-        Some(own) if own == score => "challenges-tied",
+        Some(best) if best < score => "challenges-beaten",
+        Some(best) if best == score => "challenges-tied",
         _ => "challenges-to-beat",
     };
     Some(target_text(lang, id, lesson, target))

@@ -61,8 +61,8 @@ fn all_challenges(lang: Lang) -> Button {
 
 /// Formats the message `id` with `$score` (including its unit) and `$par`.
 pub(crate) fn with_score(lang: Lang, id: &str, challenge: &Lesson, score: u64) -> String {
-    let Some(scale) = &challenge.parts[0].score else { return String::new() };
-    text(lang, id, &[("score", scale.amount(score).into()), ("par", scale.par.into())])
+    let Some(scoring) = &challenge.parts[0].score else { return String::new() };
+    text(lang, id, &[("score", scoring.amount(score).into()), ("par", scoring.par.into())])
 }
 
 fn par(challenge: &Lesson) -> Option<u64> {

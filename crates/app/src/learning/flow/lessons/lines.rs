@@ -69,10 +69,10 @@ fn directive(session: &mut Session, text: &str) -> Result<(), String> {
         design::run_test(session);
     } else if let Ok(Some(line)) = NodeLine::parse(0, text) {
         node_line::perform(session, line)?;
-    } else if let Some(stated) =
+    } else if let Some(stated_design) =
         session.run.as_ref().and_then(|run| design_blocks::design_of_line(text, run.world()))
     {
-        stated.map_or(Ok(()), |design| build(session, &design))?;
+        stated_design.map_or(Ok(()), |design| build(session, &design))?;
     } else {
         stage::run_directive(session, text).map_err(|error| error.to_string())?;
     }

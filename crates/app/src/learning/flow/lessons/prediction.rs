@@ -44,17 +44,17 @@ impl Session {
         self.lesson_handler().advance_lead_in();
         self.perform_all(&predict.run);
         let Some(run) = &mut self.run else { return };
-        let right =
-            |seen: &CheckContext<'_>| predict.choices.iter().position(|(_, ask)| ask.holds(seen));
-        let outcome = with_check_context(run, begin, right);
-        let seeing = PredictionRun {
+        let right_choice =
+            |context: &CheckContext<'_>| predict.choices.iter().position(|(_, check)| check.holds(context));
+        let outcome = with_check_context(run, begin, right_choice);
+        let prediction = PredictionRun {
             guess,
             outcome,
             branch: run.timeline().current_branch(),
             end: run.world().now(),
         };
         if self.lessons.is_headless {
-            return self.lesson_handler().set_stage(PartPhase::Watching(seeing));
+            return self.lesson_handler().set_stage(PartPhase::Watching(prediction));
         }
         run.seek(begin.at);
         // The narration starts with a quiet moment, however long the learner thought about the question.
@@ -62,24 +62,24 @@ impl Session {
         self.simulation.narration.restart();
         self.playback.speed = PlaybackSpeed::Auto;
         self.playback.play();
-        self.lesson_handler().set_stage(PartPhase::Watching(seeing));
+        self.lesson_handler().set_stage(PartPhase::Watching(prediction));
     }
 
     /// Seeks to the end of the prediction, from any moment or branch, and shows its result.
     pub(super) fn finish_prediction(&mut self) {
-        let Some(PartPhase::Watching(seeing) | PartPhase::Watched(seeing)) =
+        let Some(PartPhase::Watching(prediction) | PartPhase::Watched(prediction)) =
             self.lessons.active.as_ref().map(|at| at.phase)
         else {
             return;
         };
         self.playback.pause();
         if let Some(run) = &mut self.run {
-            run.switch(seeing.branch);
-            run.seek(seeing.end);
+            run.switch(prediction.branch);
+            run.seek(prediction.end);
             self.playback_handler().follow_cursor();
         }
         self.simulation.narration.on_cursor_moved();
-        self.lesson_handler().set_stage(PartPhase::Watched(seeing));
+        self.lesson_handler().set_stage(PartPhase::Watched(prediction));
         self.lesson_handler().freeze_result();
         self.effects.push(Effect::ScrollToTop("happened"));
     }

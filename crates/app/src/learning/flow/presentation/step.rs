@@ -28,6 +28,7 @@ pub(super) fn next(session: &mut Session) -> bool {
     press(session)
 }
 
+/// Does what Next does at this point of the step. Returns whether the cursor moved.
 fn press(session: &mut Session) -> bool {
     let (before, effects) = (session.lesson_state().cursor(), session.effects.0.len());
     let Some(press) = session.lesson_state().next_press() else { return false };
@@ -76,8 +77,8 @@ fn check(session: &mut Session) {
 
 /// A prediction shows what happened as soon as its run has ended.
 fn show_outcome(session: &mut Session) {
-    let is_seen = session.lessons.active.iter().any(|at| matches!(at.phase, PartPhase::Watched(_)));
-    if is_seen && session.lesson_state().cursor() == Some(Cursor::Result(0)) {
+    let is_watched = session.lessons.active.iter().any(|at| matches!(at.phase, PartPhase::Watched(_)));
+    if is_watched && session.lesson_state().cursor() == Some(Cursor::Result(0)) {
         show_reveal(session, 1);
     }
 }
@@ -159,8 +160,8 @@ fn show_reveal(session: &mut Session, shown: usize) -> bool {
     match (reveals.pop(), at.phase) {
         (Some(Reveal::Line(line)), _) => session.on_lesson_message(LessonsMessage::RunLine(line)),
         (Some(Reveal::Moment(at)), _) => session.route(PlaybackMessage::Seek(at).into()),
-        (_, PartPhase::Watched(seeing)) if !has_run_lines => {
-            session.route(PlaybackMessage::Seek(seeing.end).into())
+        (_, PartPhase::Watched(prediction)) if !has_run_lines => {
+            session.route(PlaybackMessage::Seek(prediction.end).into())
         }
         _ => {}
     }
@@ -209,6 +210,7 @@ fn now(session: &Session) -> Option<Time> {
     Some(session.run.as_ref()?.world().now())
 }
 
+/// Skips to when the solution's next line is due. False if none is due or the run cannot get there.
 fn skip_to_next_line(session: &mut Session) -> bool {
     let Some(due) = session.lessons.presented_mut().and_then(|it| it.next_line_at.take()) else {
         return false;

@@ -11,16 +11,16 @@ use slotlab_ui_protocol::view::design::DesignMessage;
 use slotlab_ui_protocol::view::learn::CourseEnding;
 
 pub(super) fn draw(session: &Session) -> CourseEnding {
-    let (lang, class) = (session.page.lang, &session.lessons);
+    let (lang, lessons) = (session.page.lang, &session.lessons);
     let design = design::view::saved(session);
-    let (label, message) = match (&design, class.design_step()) {
+    let (label, message) = match (&design, lessons.design_step()) {
         (Some(_), _) => ("ending-play", Message::Design(DesignMessage::OpenSaved)),
         (None, Some(at)) => {
             ("ending-design", Message::Course(CourseMessage::Step(at.chapter, at.step)))
         }
         (None, None) => ("course-to-playground", Message::Challenges(ChallengesMessage::Leave)),
     };
-    let is_complete = class.course.steps().all(|at| class.progress.is_step_done(at));
+    let is_complete = lessons.course.steps().all(|at| lessons.progress.is_step_done(at));
     let (title, text) = match &design {
         Some(it) => ("ending-built", text(lang, "ending-survived", &[("nodes", it.nodes.into())])),
         None if is_complete => ("course-complete", word(lang, "ending-no-design")),

@@ -39,9 +39,9 @@ pub(super) fn step(
     at: CourseStep,
     current: Option<CourseStep>,
 ) -> Option<LearnLink> {
-    let (lang, class) = (session.page.lang, &session.lessons);
-    let (lesson, part) = class.course.part(at)?;
-    let (part, is_done) = (&lesson.parts[part], class.progress.is_step_done(at));
+    let (lang, lessons) = (session.page.lang, &session.lessons);
+    let (lesson, part) = lessons.course.part(at)?;
+    let (part, is_done) = (&lesson.parts[part], lessons.progress.is_step_done(at));
     let state = match current {
         _ if is_done => LinkState::Done,
         Some(current) if current == at => LinkState::Current,
@@ -49,7 +49,7 @@ pub(super) fn step(
     };
     // Earlier releases also saved the mistakes of tasks.
     let is_question = matches!(part.task, Task::Predict(_)) || part.why_question().is_some();
-    let saved = class.results().mistake(&class.course.name_of(at)?).filter(|_| is_question);
+    let saved = lessons.results().mistake(&lessons.course.name_of(at)?).filter(|_| is_question);
     let note = saved.and_then(|it| {
         let text = it.text.clone()?;
         Some(if it.lang == lang.tag() { text } else { word(lang, "ending-mistake") })
@@ -63,8 +63,8 @@ pub(super) fn lesson(session: &Session, lesson: &Lesson) -> LearnLink {
     if let Some(it) = &lesson.challenge {
         return challenge(session, lesson, it);
     }
-    let known = session.lessons.progress.of(&lesson.id);
-    let (state, id) = match known {
+    let saved = session.lessons.progress.of(&lesson.id);
+    let (state, id) = match saved {
         None => (LinkState::New, "map-new"),
         Some(it) if !it.done => (LinkState::Current, "map-open"),
         Some(it) if !it.unsolved.is_empty() => (LinkState::Current, "map-skipped"),
@@ -72,7 +72,7 @@ pub(super) fn lesson(session: &Session, lesson: &Lesson) -> LearnLink {
     };
     let args = [
         ("minutes", u64::from(lesson.minutes).into()),
-        ("part", known.map_or(0, |it| it.part + 1).into()),
+        ("part", saved.map_or(0, |it| it.part + 1).into()),
         ("of", lesson.parts.len().into()),
     ];
     let open = Message::Lessons(LessonsMessage::Enter(lesson.id.clone()));
@@ -87,7 +87,7 @@ fn challenge(session: &Session, lesson: &Lesson, challenge: &Challenge) -> Learn
     let earlier = editions::replaced().filter(|it| it.1 == lesson.id);
     let earlier =
         earlier.filter_map(|(old, _)| session.lessons.named(old).zip(results.best(old))).last();
-    let (scale, score) = match (best, earlier) {
+    let (scored_lesson, score) = match (best, earlier) {
         (Some(best), _) => (lesson, best.score),
         (None, Some((old, best))) => (old, best.score),
         (None, None) => (lesson, par),
@@ -106,7 +106,7 @@ fn challenge(session: &Session, lesson: &Lesson, challenge: &Challenge) -> Learn
         text(lang, "play-kind", &[("key", challenge.kind.key().into())]),
         text(lang, "play-level", &[("key", challenge.level.key().into())]),
     ];
-    note.extend(id.map(|id| with_score(lang, id, scale, score)));
+    note.extend(id.map(|id| with_score(lang, id, scored_lesson, score)));
     let open = Message::Course(CourseMessage::Lesson(lesson.id.clone(), Some(0)));
     let summary = Rich::from_markup(&challenge.summary).to_text();
     LearnLink { summary, ..link(&lesson.title, state, note.join(" · "), open) }

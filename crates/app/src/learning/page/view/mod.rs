@@ -20,29 +20,29 @@ pub(crate) fn draw(session: &Session) -> Option<LearnView> {
 
 #[inline(never)]
 fn page(session: &Session) -> LearnView {
-    let (lang, class, screen) =
+    let (lang, lessons, screen) =
         (session.page.lang, &session.lessons, session.learning.challenges.screen);
-    let current = class.next_open_step(class.step_to_continue());
+    let current = lessons.next_open_step(lessons.step_to_continue());
     let chapters: Vec<_> =
-        (0..class.course.chapters.len()).map(|index| chapter(session, index, current)).collect();
-    let found = (!class.search_text.trim().is_empty()).then(|| search_results(session, current));
-    let status = match (class.imported_count, &found) {
-        _ if class.has_load_failed => word(lang, "map-failed"),
-        _ if class.loaded_library.is_none() => word(lang, "map-loading"),
-        _ if class.has_damaged_file => word(lang, "map-damaged"),
+        (0..lessons.course.chapters.len()).map(|index| chapter(session, index, current)).collect();
+    let results = (!lessons.search_text.trim().is_empty()).then(|| search_results(session, current));
+    let status = match (lessons.imported_count, &results) {
+        _ if lessons.has_load_failed => word(lang, "map-failed"),
+        _ if lessons.loaded_library.is_none() => word(lang, "map-loading"),
+        _ if lessons.has_damaged_file => word(lang, "map-damaged"),
         (Some(count), _) => text(lang, "map-came", &[("count", count.into())]),
-        (None, Some(found)) if found.is_empty() => word(lang, "map-none"),
-        (None, Some(found)) => text(lang, "learn-found", &[("count", found.len().into())]),
+        (None, Some(results)) if results.is_empty() => word(lang, "map-none"),
+        (None, Some(results)) => text(lang, "learn-found", &[("count", results.len().into())]),
         (None, None) => String::new(),
     };
     let shows_challenges = screen == Some(ChallengeScreen::List);
     LearnView {
         summary: summary(session, &chapters, shows_challenges),
-        search: class.search_text.clone(),
+        search: lessons.search_text.clone(),
         status,
-        can_retry: class.has_load_failed,
+        can_retry: lessons.has_load_failed,
         main: main_button(session, current),
-        search_results: found,
+        search_results: results,
         ending: (screen == Some(ChallengeScreen::Ending)).then(|| Box::new(ending::draw(session))),
         shows_challenges,
         chapters,
@@ -50,14 +50,14 @@ fn page(session: &Session) -> LearnView {
 }
 
 fn chapter(session: &Session, index: usize, current: Option<CourseStep>) -> LearnChapter {
-    let class = &session.lessons;
-    let own = &class.course.chapters[index];
-    let steps = class.course.steps().filter(|at| at.chapter == index);
-    let listed = class.listed().filter(|it| it.0 == index).map(|it| it.1);
+    let library = &session.lessons;
+    let course_chapter = &library.course.chapters[index];
+    let steps = library.course.steps().filter(|at| at.chapter == index);
+    let listed = library.listed().filter(|it| it.0 == index).map(|it| it.1);
     let (challenges, lessons): (Vec<_>, Vec<_>) = listed.partition(|it| it.challenge.is_some());
-    let practice = own.practice.iter().map(|it| links::practice(session.page.lang, *it));
+    let practice = course_chapter.practice.iter().map(|it| links::practice(session.page.lang, *it));
     LearnChapter {
-        title: own.title.clone(),
+        title: course_chapter.title.clone(),
         is_current: current.is_some_and(|at| at.chapter == index),
         steps: steps.filter_map(|at| links::step(session, at, current)).collect(),
         challenges: challenges.into_iter().map(|it| links::lesson(session, it)).collect(),
@@ -69,10 +69,10 @@ fn summary(session: &Session, chapters: &[LearnChapter], shows_challenges: bool)
     let links =
         chapters.iter().flat_map(|it| if shows_challenges { &it.challenges } else { &it.steps });
     let count = |state| links.clone().filter(|it| it.state == state).count();
-    let (par, of) = (count(LinkState::Par), links.clone().count());
+    let (par, total) = (count(LinkState::Par), links.clone().count());
     let args =
-        [("done", (count(LinkState::Done) + par).into()), ("par", par.into()), ("of", of.into())];
-    match (of, shows_challenges) {
+        [("done", (count(LinkState::Done) + par).into()), ("par", par.into()), ("of", total.into())];
+    match (total, shows_challenges) {
         (0, _) => String::new(),
         (_, true) => text(session.page.lang, "learn-challenges-summary", &args),
         (_, false) => text(session.page.lang, "learn-summary", &args),
@@ -80,14 +80,14 @@ fn summary(session: &Session, chapters: &[LearnChapter], shows_challenges: bool)
 }
 
 fn main_button(session: &Session, current: Option<CourseStep>) -> Option<Button> {
-    let (lang, class) = (session.page.lang, &session.lessons);
+    let (lang, lessons) = (session.page.lang, &session.lessons);
     let Some(at) = current else {
         let is_offered = session.learning.challenges.screen != Some(ChallengeScreen::Ending);
         let ending = Button::new(word(lang, "ending-open"), Message::Course(CourseMessage::Ending));
-        return (is_offered && !class.course.chapters.is_empty()).then_some(ending);
+        return (is_offered && !lessons.course.chapters.is_empty()).then_some(ending);
     };
-    let (lesson, part) = class.course.part(at)?;
-    let label = match class.progress.course_position() {
+    let (lesson, part) = lessons.course.part(at)?;
+    let label = match lessons.progress.course_position() {
         None => word(lang, "course-start"),
         Some(_) => {
             text(lang, "learn-continue", &[("title", lesson.parts[part].title.as_str().into())])
@@ -97,12 +97,12 @@ fn main_button(session: &Session, current: Option<CourseStep>) -> Option<Button>
 }
 
 fn search_results(session: &Session, current: Option<CourseStep>) -> Vec<LearnLink> {
-    let (lang, class) = (session.page.lang, &session.lessons);
-    if search::asks_for_course(lang, class) {
+    let (lang, lessons) = (session.page.lang, &session.lessons);
+    if search::asks_for_course(lang, lessons) {
         return vec![links::course(session)];
     }
-    let steps = search::steps(class).into_iter().filter_map(|at| links::step(session, at, current));
+    let steps = search::steps(lessons).into_iter().filter_map(|at| links::step(session, at, current));
     steps
-        .chain(search::lessons(lang, class).into_iter().map(|it| links::lesson(session, it)))
+        .chain(search::lessons(lang, lessons).into_iter().map(|it| links::lesson(session, it)))
         .collect()
 }

@@ -15,16 +15,16 @@ use std::cmp::Ordering;
 
 pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHeading> {
     let (lang, challenge) = (session.page.lang, lesson.challenge.as_ref()?);
-    let all = session.lessons.challenges();
-    let position = match all.iter().position(|it| it.id == lesson.source_id()) {
+    let challenges = session.lessons.challenges();
+    let position = match challenges.iter().position(|it| it.id == lesson.source_id()) {
         Some(index) => {
-            text(lang, "play-position", &[("nth", (index + 1).into()), ("of", all.len().into())])
+            text(lang, "play-position", &[("nth", (index + 1).into()), ("of", challenges.len().into())])
         }
         None => word(lang, "play-challenge"),
     };
     let name = |id, key: &str| text(lang, id, &[("key", key.into())]);
     let step = steps::position(session)
-        .map(|(nth, of)| text(lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]));
+        .map(|(nth, total)| text(lang, "lesson-step", &[("nth", nth.into()), ("of", total.into())]));
     let kind = [name("play-kind", challenge.kind.key()), name("play-level", challenge.level.key())];
     let listed = session.lessons.listed().find(|it| it.1.id == lesson.source_id());
     let mechanism = listed.map_or_else(
@@ -40,27 +40,27 @@ pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHea
 
 /// Whether the open task has been solved before. Until then par is hidden, because it can give the solution away.
 pub(crate) fn knows_par(session: &Session) -> bool {
-    let (class, state) = (&session.lessons, session.lesson_state());
-    let earlier = class.open_lesson().and_then(|it| class.results().best(it.0.source_id()));
-    earlier.is_some() || state.solved_score().or(state.best_score()).is_some()
+    let (lessons, state) = (&session.lessons, session.lesson_state());
+    let earlier_best = lessons.open_lesson().and_then(|it| lessons.results().best(it.0.source_id()));
+    earlier_best.is_some() || state.solved_score().or(state.best_score()).is_some()
 }
 
 pub(super) fn score(session: &Session, score: &Score, part: usize) -> ScoreView {
     let (lang, state) = (session.page.lang, session.lesson_state());
-    let counted = |id, n: u64| text(lang, id, &[("n", with_separators(n as usize).into())]);
+    let with_count = |id, n: u64| text(lang, id, &[("n", with_separators(n as usize).into())]);
     let solved = state.solved_score();
     let value = solved.or_else(|| state.live_score());
-    let par = knows_par(session).then(|| counted("play-par", score.par));
+    let par = knows_par(session).then(|| with_count("play-par", score.par));
     let limits: Vec<_> =
-        par.into_iter().chain(score.budget.map(|it| counted("play-budget", it))).collect();
+        par.into_iter().chain(score.budget.map(|it| with_count("play-budget", it))).collect();
     let result = solved.map(|value| match value.cmp(&score.par) {
-        Ordering::Less => counted("play-under-par", score.par - value),
+        Ordering::Less => with_count("play-under-par", score.par - value),
         Ordering::Equal => word(lang, "play-at-par"),
-        Ordering::Greater => counted("play-over-par", value - score.par),
+        Ordering::Greater => with_count("play-over-par", value - score.par),
     });
-    let is_in_unit = score.amount(2).to_lowercase().contains(&score.label.to_lowercase());
+    let unit_has_label = score.amount(2).to_lowercase().contains(&score.label.to_lowercase());
     ScoreView {
-        label: if is_in_unit { word(lang, "play-lower-wins") } else { score.label.clone() },
+        label: if unit_has_label { word(lang, "play-lower-wins") } else { score.label.clone() },
         value,
         amount: value.map_or_else(|| word(lang, "play-no-score"), |it| score.amount(it)),
         par: score.par,
@@ -79,10 +79,10 @@ pub(super) fn mistake(session: &Session, part: &Part) -> Option<Rich> {
     if !state.has_mistake() {
         return None;
     }
-    let rule = || {
+    let broken_rule = || {
         let index = state.checks()?.1.iter().position(|holds| !holds)?;
         Some(text(lang, "play-broken-rule", &[("rule", exercise.rules[index].0.as_str().into())]))
     };
-    let own = state.mistakes().first().map(|it| (*it).to_owned());
-    Some(interpolate(session, &own.or_else(rule).unwrap_or_else(|| word(lang, "play-over-budget"))))
+    let part_text = state.mistakes().first().map(|it| (*it).to_owned());
+    Some(interpolate(session, &part_text.or_else(broken_rule).unwrap_or_else(|| word(lang, "play-over-budget"))))
 }

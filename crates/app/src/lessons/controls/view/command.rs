@@ -16,6 +16,7 @@ use slotlab_engine::sim::{Action, Place};
 /// The maximum number of commands shown. Moving many slots only repeats the same few.
 const MAX_COMMANDS: usize = 6;
 
+/// The real commands for the last undoable action, and the reply to a typed one if it is a single line.
 pub(super) fn draw(session: &Session, run: &Run) -> Vec<String> {
     let Some(Transition::RevertSince(mark)) = session.undo.history.undo_transition() else {
         return Vec::new();
@@ -23,17 +24,17 @@ pub(super) fn draw(session: &Session, run: &Run) -> Vec<String> {
     let lang = session.page.lang;
     let actions = run.actions_since(mark);
     let mut commands = actions.iter().filter_map(|it| command(lang, run, it.action()?));
-    let mut shown: Vec<_> =
+    let mut lines: Vec<_> =
         commands.by_ref().take(MAX_COMMANDS).map(|it| name_ids(lang, run, it)).collect();
-    shown.extend(commands.next().map(|_| "…".to_owned()));
+    lines.extend(commands.next().map(|_| "…".to_owned()));
     // Show a one-line reply too: without a prompt, an error would go unnoticed.
     let typed = run.index().typed().last().and_then(|index| run.log().get(*index));
-    if shown.len() == 1 && typed.is_some_and(|typed| actions.iter().any(|it| it.id == typed.id)) {
-        shown.extend(
+    if lines.len() == 1 && typed.is_some_and(|typed| actions.iter().any(|it| it.id == typed.id)) {
+        lines.extend(
             Some(partial_output(session)).filter(|reply| reply.len() == 1).into_iter().flatten(),
         );
     }
-    shown
+    lines
 }
 
 /// The equivalent commands on a real cluster, or `None` if the line has none.
@@ -56,16 +57,17 @@ pub(crate) fn of_line(session: &Session, line: &LessonLine) -> Option<Vec<String
     commands.filter(|it| !it.is_empty())
 }
 
+/// The Redis commands for a line about keys or settings. `None` for traffic and for a form's submission.
 fn of_data(line: DataLine) -> Option<Vec<String>> {
-    let spelled = |words: &[Vec<u8>]| {
+    let command_text = |words: &[Vec<u8>]| {
         let rest = words[1..].iter().map(|it| display_name(it));
         let name = display_name(&words[0]).to_uppercase();
         [name].into_iter().chain(rest).collect::<Vec<_>>().join(" ")
     };
     Some(match line {
-        DataLine::Send(request) => request.commands.iter().map(|it| spelled(it)).collect(),
+        DataLine::Send(request) => request.commands.iter().map(|it| command_text(it)).collect(),
         DataLine::ConfigAll(words) => {
-            vec![spelled(&[&[b"config".to_vec(), b"SET".to_vec()], &words[..]].concat())]
+            vec![command_text(&[&[b"config".to_vec(), b"SET".to_vec()], &words[..]].concat())]
         }
         DataLine::DeleteKeys => vec!["FLUSHALL".into()],
         DataLine::AddKeys(keys) => {
@@ -79,29 +81,29 @@ fn of_data(line: DataLine) -> Option<Vec<String>> {
 /// The commands for a topology change. A new node's address is a placeholder, since the world may already have changed.
 fn of_layout(lang: Lang, run: &Run, change: NodeLine) -> Option<Vec<String>> {
     let contact = run.world().entry_address(Place::Host, run.world().nodes().next()?.0);
-    let id = |name: &str| text(lang, "play-node-id", &[("who", name.into())]);
+    let id_placeholder = |name: &str| text(lang, "play-node-id", &[("who", name.into())]);
     let add = format!("redis-cli --cluster add-node {} {contact}", word(lang, "play-new-address"));
     let rebalance = format!("redis-cli --cluster rebalance {contact}");
     Some(match change {
         NodeLine::AddMaster => vec![add],
         NodeLine::AddReplica { master } => {
-            vec![format!("{add} --cluster-slave --cluster-master-id {}", id(&master))]
+            vec![format!("{add} --cluster-slave --cluster-master-id {}", id_placeholder(&master))]
         }
         NodeLine::Rebalance => vec![format!("{rebalance} --cluster-use-empty-masters")],
         NodeLine::Remove { node } => vec![
-            format!("{rebalance} --cluster-weight {}=0", id(&node)),
-            format!("redis-cli --cluster del-node {contact} {}", id(&node)),
+            format!("{rebalance} --cluster-weight {}=0", id_placeholder(&node)),
+            format!("redis-cli --cluster del-node {contact} {}", id_placeholder(&node)),
         ],
-        NodeLine::Replicate { master, .. } => vec![format!("CLUSTER REPLICATE {}", id(&master))],
+        NodeLine::Replicate { master, .. } => vec![format!("CLUSTER REPLICATE {}", id_placeholder(&master))],
         NodeLine::MoveSlots { first, last, to, .. } if first == last => vec![
             format!("CLUSTER SETSLOT {first} IMPORTING {}", word(lang, "play-source-id")),
-            format!("CLUSTER SETSLOT {first} MIGRATING {}", id(&to)),
+            format!("CLUSTER SETSLOT {first} MIGRATING {}", id_placeholder(&to)),
             "MIGRATE …".into(),
-            format!("CLUSTER SETSLOT {first} NODE {}", id(&to)),
+            format!("CLUSTER SETSLOT {first} NODE {}", id_placeholder(&to)),
         ],
         NodeLine::MoveSlots { first, last, to, .. } => {
             let count = last.number() - first.number() + 1;
-            let options = format!("--cluster-to {} --cluster-slots {count}", id(&to));
+            let options = format!("--cluster-to {} --cluster-slots {count}", id_placeholder(&to));
             vec![format!("redis-cli --cluster reshard {contact} {options}")]
         }
         NodeLine::MoveNextKey => vec!["MIGRATE …".into()],
@@ -109,6 +111,7 @@ fn of_layout(lang: Lang, run: &Run, change: NodeLine) -> Option<Vec<String>> {
     })
 }
 
+/// The command for one action, such as `kill -9` with a placeholder for the process ID. `None` if it has none.
 fn command(lang: Lang, run: &Run, action: &Action) -> Option<String> {
     let signal = |name: &str, node| {
         format!("kill -{name} {}", text(lang, "play-pid", &[("who", run.name_of(node).into())]))

@@ -19,8 +19,8 @@ pub(crate) fn draw(session: &Session) -> Option<LessonControlsView> {
 
 #[inline(never)]
 fn of_part(session: &Session) -> Option<LessonControlsView> {
-    let (class, run) = (&session.lessons, session.run.as_ref()?);
-    let ((lesson, at), view) = (class.open_lesson()?, class.part_view()?);
+    let (lessons, run) = (&session.lessons, session.run.as_ref()?);
+    let ((lesson, at), view) = (lessons.open_lesson()?, lessons.part_view()?);
     let part = lesson.parts.get(at.part)?;
     let is_exercise = matches!(at.phase, PartPhase::Working | PartPhase::Solved);
     // Graded questions and the full set of controls need the whole column.

@@ -40,6 +40,7 @@ pub(crate) fn of(lang: Lang, design: &Design) -> Board {
     }
 }
 
+/// The CSS classes of a node: the colour of its shard, and its role.
 pub(super) fn class(shard: Option<usize>, is_master: bool) -> String {
     format!("{} {}", hue(shard), if is_master { "is-master" } else { "is-replica" })
 }
@@ -76,8 +77,8 @@ pub(crate) fn arrange(board: &mut Board, width: f64, keeps_notes: bool) {
         ..=4 => (25, 30),
         _ => (21, 22),
     };
-    let row = 2 * board.radii.1 + if has_line_below { 20 } else { 4 };
-    board.min_size = (hosts * (2 * CELL + 8), rows * row);
+    let row_height = 2 * board.radii.1 + if has_line_below { 20 } else { 4 };
+    board.min_size = (hosts * (2 * CELL + 8), rows * row_height);
     board.links =
         board.nodes.iter().filter_map(|it| Some((link(board, it, it.master?)?, false))).collect();
 }

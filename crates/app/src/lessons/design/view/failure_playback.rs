@@ -17,10 +17,10 @@ pub(super) fn add(view: &mut DesignView, lang: Lang, run: &Run, test: &Test, wid
     let step = &playback.steps[playback.step];
     let board = view.board.get_or_insert_with(|| of_run(run, &playback.before, width));
     show_states(board, lang, run, step, case);
-    let wording = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
+    let formatter = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
     let texts = |step: &Step| match step.change {
-        Some(change) => change_texts(&wording, run, step, change, case),
-        None => outcome_texts(&wording, result),
+        Some(change) => change_texts(&formatter, run, step, change, case),
+        None => outcome_texts(&formatter, result),
     };
     (view.title, view.caption) = texts(step);
     view.title.push('.');
@@ -84,8 +84,9 @@ fn show_states(board: &mut Board, lang: Lang, run: &Run, step: &Step, case: &Fai
     }
 }
 
+/// The title and the caption of a step in which nodes changed.
 fn change_texts(
-    wording: &DiagnosisFormatter<'_>,
+    formatter: &DiagnosisFormatter<'_>,
     run: &Run,
     step: &Step,
     change: Change,
@@ -100,21 +101,22 @@ fn change_texts(
     };
     let nodes: Vec<_> = step.changed.iter().map(|it| run.shown_servers()[*it]).collect();
     let args = [
-        ("nodes", wording.names(&nodes).into()),
+        ("nodes", formatter.names(&nodes).into()),
         ("count", nodes.len().into()),
         ("seconds", ((step.since_fault.0 + 500) / 1000).into()),
     ];
     let is_power_loss = change == Change::Stopped && !case.powered_off().is_empty();
     let title =
-        if is_power_loss { case.label(wording.lang) } else { text(wording.lang, id, &args) };
-    (title, text(wording.lang, &format!("{id}.says"), &args))
+        if is_power_loss { case.label(formatter.lang) } else { text(formatter.lang, id, &args) };
+    (title, text(formatter.lang, &format!("{id}.says"), &args))
 }
 
-fn outcome_texts(wording: &DiagnosisFormatter<'_>, result: &FailureResult) -> (String, String) {
-    let lang = wording.lang;
+/// The title and the caption of the last step.
+fn outcome_texts(formatter: &DiagnosisFormatter<'_>, result: &FailureResult) -> (String, String) {
+    let lang = formatter.lang;
     match (result.explanation(lang), result.diagnosis.causes().next()) {
         _ if result.passed() => (word(lang, "board-step-served"), String::new()),
-        (None, Some(cause)) => (wording.title(cause), wording.cause(cause)),
+        (None, Some(cause)) => (formatter.title(cause), formatter.cause(cause)),
         (explanation, _) => {
             (word(lang, "board-step-failed"), explanation.unwrap_or_else(|| result.verdict(lang)))
         }

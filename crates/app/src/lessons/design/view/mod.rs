@@ -109,11 +109,11 @@ fn results(session: &Session, spec: &FailureSpec, draft: Option<&Design>) -> Tes
         draft.iter().flat_map(|it| spec.cases(it)).map(|it| (it, None)).collect();
     let results = test.map_or(&untested[..], |it| it.failures.results());
     let is_running = test.is_some_and(|it| !it.failures.is_done());
-    let pending = if is_running { "board-testing" } else { "board-untested" };
+    let pending_id = if is_running { "board-testing" } else { "board-untested" };
     let row = |(index, (case, result)): (usize, &(FailureCase, Option<FailureResult>))| ResultRow {
         label: case.label(lang),
         passed: result.as_ref().map(FailureResult::passed),
-        verdict: result.as_ref().map_or_else(|| word(lang, pending), |it| it.verdict(lang)),
+        verdict: result.as_ref().map_or_else(|| word(lang, pending_id), |it| it.verdict(lang)),
         is_selected: test.is_some_and(|it| it.playback.iter().any(|it| it.result_index == index)),
     };
     let rows: Vec<ResultRow> = results.iter().enumerate().map(row).collect();
@@ -130,10 +130,10 @@ fn score_note(session: &Session) -> Option<String> {
     let (lang, state) = (session.page.lang, session.lesson_state());
     let (score, value) = (state.part()?.score.as_ref()?, state.live_score()?);
     let mut note = word(lang, "board-no-score");
-    if let Some(over) =
+    if let Some(over_par) =
         value.checked_sub(score.par).filter(|_| score.allows(value) && knows_par(session))
     {
-        let args = [("score", score.amount(value).into()), ("count", over.into())];
+        let args = [("score", score.amount(value).into()), ("count", over_par.into())];
         note = format!("{note} {}", text(lang, "board-would-score", &args));
     }
     Some(note)

@@ -100,8 +100,8 @@ fn field(
 /// The result of the last key set, if it was added in this part.
 fn added_keys(open: OpenForm<'_>) -> Option<&AddProgress> {
     let first = open.active.part_start()?.log_len;
-    let places = open.run.index().key_workloads().iter().filter(|it| first <= **it);
-    let mut entries = places.filter_map(|it| open.run.log().get(*it));
+    let log_indices = open.run.index().key_workloads().iter().filter(|it| first <= **it);
+    let mut entries = log_indices.filter_map(|it| open.run.log().get(*it));
     entries.find(|it| matches!(it.kind, EntryKind::KeysAdded { .. }))?;
     actions::progress(open.run)
 }
@@ -120,19 +120,19 @@ fn dialed_address(open: OpenForm<'_>, after: Option<ClientId>) -> Option<(&str, 
 /// The commands and replies of the last connection that sent one of the form's commands.
 fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
     let since = open.active.part_start().map(|it| it.at);
-    let is_own = |it: &&Operation| {
+    let is_form_command = |it: &&Operation| {
         it.kind == ClientKind::RedisCli
             && !it.is_auxiliary
             && open.form.commands.iter().any(|name| it.command[0].eq_ignore_ascii_case(name))
     };
     let operations = || open.run.world().history().operations().rev();
-    let own = || operations().take_while(|it| since < Some(it.started_at)).filter(is_own);
+    let form_operations = || operations().take_while(|it| since < Some(it.started_at)).filter(is_form_command);
     // If a command went to every node, show the reply of a node that is in the diagram.
-    let keyless = own().next().filter(|it| it.slot().is_none());
-    let shown = own()
+    let keyless = form_operations().next().filter(|it| it.slot().is_none());
+    let first_shown = form_operations()
         .take_while(|it| keyless.is_some_and(|last| last.command == it.command))
         .position(|it| it.node().is_none_or(|ix| open.view.includes(&open.run.name_of(ix))));
-    let latest: Vec<_> = own().skip(shown.unwrap_or(0)).take(MAX_EXCHANGES).collect();
+    let latest: Vec<_> = form_operations().skip(first_shown.unwrap_or(0)).take(MAX_EXCHANGES).collect();
     let connecting = || (word(lang, "input-connecting"), false);
     if let Some((host, port)) = dialed_address(open, latest.first().map(|it| it.client)) {
         let command = format!("redis-cli -h {host} -p {port}");
@@ -149,8 +149,8 @@ fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
     };
     let exchange = |it: &&Operation| {
         let redirections = it.attempts.len().saturating_sub(1);
-        let hidden = if open.view.hides(Detail::Slots) { redirections } else { 0 };
-        let mut replies: Vec<_> = it.attempts[hidden..].iter().map(reply).collect();
+        let hidden_count = if open.view.hides(Detail::Slots) { redirections } else { 0 };
+        let mut replies: Vec<_> = it.attempts[hidden_count..].iter().map(reply).collect();
         if it.ended_at.is_none() && it.attempts.iter().all(|it| it.response.is_some()) {
             replies.push(connecting());
         }

@@ -26,7 +26,7 @@ pub(super) fn draw(session: &Session) -> Option<StepsView> {
     let (run, Tour { lab, goals, done_count: done }) = (session.run.as_ref()?, session.lab_tour()?);
     let texts = TourText { lang: session.page.lang, session, run };
     let steps: Vec<Step> =
-        goals.iter().enumerate().map(|(place, goal)| texts.step(*goal, place.cmp(&done))).collect();
+        goals.iter().enumerate().map(|(index, goal)| texts.step(*goal, index.cmp(&done))).collect();
     let description = match done.checked_sub(1) {
         None if texts.is_as_described(goals[0]) => opening(lab).to_owned(),
         None => "goal-changed".to_owned(),
@@ -89,9 +89,9 @@ struct TourText<'a> {
 }
 
 impl TourText<'_> {
-    fn step(&self, goal: Goal, place: std::cmp::Ordering) -> Step {
+    fn step(&self, goal: Goal, relative_to_current: std::cmp::Ordering) -> Step {
         let title = word(self.lang, id(goal));
-        let (status, description, button) = match place {
+        let (status, description, button) = match relative_to_current {
             std::cmp::Ordering::Less => (StepStatus::Done, String::new(), None),
             std::cmp::Ordering::Greater => (StepStatus::Later, String::new(), None),
             std::cmp::Ordering::Equal => {
@@ -125,18 +125,18 @@ impl TourText<'_> {
 
     /// Whether the result of a completed step still holds. The step stays done either way.
     fn still_holds(&self, goal: Goal) -> bool {
-        let service = self.run.world().availability();
-        let is_whole = service.up() == u32::from(Slot::COUNT);
-        let running = self.masters().into_iter().filter(|ix| !service.cut_off.contains(ix)).count();
-        let masters = (running, service.owners().len());
+        let availability = self.run.world().availability();
+        let is_fully_up = availability.up() == u32::from(Slot::COUNT);
+        let running = self.masters().into_iter().filter(|ix| !availability.cut_off.contains(ix)).count();
+        let running_and_total = (running, availability.owners().len());
         match goal {
-            Goal::LoseMachine => masters.0 < masters.1,
-            Goal::TakeOver => self.masters_on_machine() == 2 && masters == (3, 3),
-            Goal::LoseMajority => masters == (1, 3),
-            Goal::LoseMaster => masters == (2, 3) && self.is_as_described(goal),
-            Goal::AllRefuse => service.up() == 0 && 0 < running,
-            Goal::ServeOtherSlots => masters == (2, 3) && 0 < service.up(),
-            Goal::Write => is_whole,
+            Goal::LoseMachine => running_and_total.0 < running_and_total.1,
+            Goal::TakeOver => self.masters_on_machine() == 2 && running_and_total == (3, 3),
+            Goal::LoseMajority => running_and_total == (1, 3),
+            Goal::LoseMaster => running_and_total == (2, 3) && self.is_as_described(goal),
+            Goal::AllRefuse => availability.up() == 0 && 0 < running,
+            Goal::ServeOtherSlots => running_and_total == (2, 3) && 0 < availability.up(),
+            Goal::Write => is_fully_up,
             Goal::QueryNode
             | Goal::PublishBusPorts
             | Goal::Join
@@ -233,22 +233,22 @@ impl TourText<'_> {
     fn masters(&self) -> Vec<ContainerIx> {
         let world = self.run.world();
         let owners = world.availability().owners();
-        let runs = |ix: &ContainerIx| {
+        let is_running_master = |ix: &ContainerIx| {
             owners.contains(ix) && !matches!(world.local_slot_status(*ix), SlotStatus::Silent(_))
         };
-        self.run.shown_servers().iter().copied().filter(runs).collect()
+        self.run.shown_servers().iter().copied().filter(is_running_master).collect()
     }
     /// The master that a step names and its button acts on: that of the learner's key, or else the first.
     fn master(&self) -> Option<ContainerIx> {
-        let (masters, home) = (self.masters(), lab_tours::key(self.run).and_then(|(_, home)| home));
-        home.filter(|home| masters.contains(home)).or(masters.first().copied())
+        let (masters, key_owner) = (self.masters(), lab_tours::key(self.run).and_then(|(_, key_owner)| key_owner));
+        key_owner.filter(|key_owner| masters.contains(key_owner)).or(masters.first().copied())
     }
     /// The machine with the most masters: after a failover one may have two.
     fn machine(&self) -> Vec<ContainerIx> {
         let masters = self.masters();
-        let on = |ix: &ContainerIx| self.run.servers_on_same_host(*ix);
-        let count = |ix: &ContainerIx| on(ix).iter().filter(|ix| masters.contains(ix)).count();
+        let servers_beside = |ix: &ContainerIx| self.run.servers_on_same_host(*ix);
+        let master_count = |ix: &ContainerIx| servers_beside(ix).iter().filter(|ix| masters.contains(ix)).count();
         // Reverse the order, because `max_by_key` returns the last maximum and the first is wanted.
-        masters.iter().rev().max_by_key(|ix| count(ix)).map(on).unwrap_or_default()
+        masters.iter().rev().max_by_key(|ix| master_count(ix)).map(servers_beside).unwrap_or_default()
     }
 }

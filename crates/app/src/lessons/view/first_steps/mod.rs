@@ -32,31 +32,31 @@ pub fn draw(session: &Session, members: &Members) -> Option<StepsView> {
     if session.lessons.screen.original(&session.labs).is_some() {
         return None;
     }
-    let own_tour = lab_tours::draw(session);
-    if own_tour.is_some() || session.learning.tour.is_dismissed {
-        return own_tour;
+    let lab_tour = lab_tours::draw(session);
+    if lab_tour.is_some() || session.learning.tour.is_dismissed {
+        return lab_tour;
     }
     let (lang, step) = (session.page.lang, TourStep::of(run)?);
-    let done = match step {
+    let done_count = match step {
         TourStep::AddKeys | TourStep::Adding => 0,
         TourStep::Kill(_) => 1,
         TourStep::Watch(_) => 2,
         TourStep::Done { .. } => TITLES.len(),
     };
     let steps = TITLES.iter().enumerate().map(|(index, title)| {
-        let (stands, button) = match index.cmp(&done) {
+        let (step_status, button) = match index.cmp(&done_count) {
             Ordering::Less => (StepStatus::Done, None),
             Ordering::Equal => (StepStatus::Current, button(lang, run, step)),
             Ordering::Greater => (StepStatus::Later, None),
         };
-        Step { status: stands, title: word(lang, title), description: String::new(), button }
+        Step { status: step_status, title: word(lang, title), description: String::new(), button }
     });
     let steps: Vec<Step> = steps.collect();
     Some(StepsView {
         description: status(session, run, members, step),
-        is_new_result: 0 < done,
+        is_new_result: 0 < done_count,
         position: step_label(lang, &steps),
-        done: done == TITLES.len(),
+        done: done_count == TITLES.len(),
         mentions_next_step: false,
         steps,
     })
@@ -76,8 +76,8 @@ fn status(session: &Session, run: &Run, members: &Members, step: TourStep) -> Ri
     let name = |ix| Arg::from(run.name_of(ix));
     let (id, count, mut args) = match step {
         TourStep::AddKeys | TourStep::Adding if session.screen().is_framed => {
-            let lines = members.0.iter().filter_map(|member| member.own_entry());
-            let masters = lines.filter(|line| !line.slots.is_empty()).count();
+            let entries = members.0.iter().filter_map(|member| member.own_entry());
+            let masters = entries.filter(|entry| !entry.slots.is_empty()).count();
             ("steps-intro", 0, vec![("masters", masters.into())])
         }
         TourStep::AddKeys | TourStep::Adding => ("steps-welcome", 0, Vec::new()),

@@ -250,7 +250,7 @@ fn current_value(session: &Session, term: &Term) -> Option<String> {
         _ => return None,
     };
     let timeout =
-        with_narrator(session, run, |own| own.exact_duration(config.cluster_node_timeout));
+        with_narrator(session, run, |narrator| narrator.exact_duration(config.cluster_node_timeout));
     Some(text(session.page.lang, id, &[("timeout", timeout.into())]))
 }
 

@@ -3,9 +3,9 @@
 use slotlab_common::model::ServerEvent;
 use slotlab_engine::sim::{Action, ContainerEvent, Entry, EntryKind, RuleEffect};
 
-/// Whether the entry is a fact of this kind.
-pub(super) fn is_server_event(entry: &Entry, is: fn(&ServerEvent) -> bool) -> bool {
-    entry.server_event().is_some_and(is)
+/// Whether the entry is a server event that satisfies the predicate.
+pub(super) fn is_server_event(entry: &Entry, predicate: fn(&ServerEvent) -> bool) -> bool {
+    entry.server_event().is_some_and(predicate)
 }
 
 /// Whether the entry is terminal output that contains `text`.

@@ -12,8 +12,8 @@ impl PanelBuilder<'_> {
     pub(super) fn button(&self, id: &str, msg: Message) -> Button {
         Button::new(self.translate(id), msg)
     }
-    fn step_button(&self, id: &str, step: LessonsMessage) -> Button {
-        self.button(id, Message::Lessons(step))
+    fn step_button(&self, id: &str, message: LessonsMessage) -> Button {
+        self.button(id, Message::Lessons(message))
     }
     /// The button after an assigned exercise, which opens the next exercise of the assignment or the hand-in.
     fn hand_in(&self, is_main: bool) -> Button {
@@ -27,7 +27,7 @@ impl PanelBuilder<'_> {
         self.active.part + 1 == self.lesson.parts.len() && !self.is_in_course()
     }
     fn has_seen_hand_in(&self) -> bool {
-        self.session.open_attempt().is_some_and(|given| given.was_at_end) && !self.is_in_course()
+        self.session.open_attempt().is_some_and(|attempt| attempt.was_at_end) && !self.is_in_course()
     }
 
     fn next(&self) -> Button {
@@ -71,7 +71,7 @@ impl PanelBuilder<'_> {
     }
 
     fn during_exercise(&self, exercise: &Exercise) -> (Button, Vec<Button>) {
-        let again =
+        let restart =
             self.step_button("lesson-part-again", LessonsMessage::GoToPart(self.active.part));
         let leave =
             if self.has_seen_hand_in() || self.session.open_attempt().is_some() && self.is_last() {
@@ -89,15 +89,15 @@ impl PanelBuilder<'_> {
             };
             self.step_button(id, LessonsMessage::Hint)
         });
-        let mut all = exercise.goals.iter().chain(&exercise.rules);
+        let mut goals_and_rules = exercise.goals.iter().chain(&exercise.rules);
         let has_failed = self
             .session
-            .with_check_context(|seen| all.any(|(_, it)| checks::needs_restart(it, seen)));
+            .with_check_context(|context| goals_and_rules.any(|(_, it)| checks::needs_restart(it, context)));
         // A mistake has its own button, which undoes only that.
         if has_failed == Some(true) && !self.session.lesson_state().has_mistake()
             || self.active.error.is_some()
         {
-            return (again, hint.into_iter().chain([leave]).collect());
+            return (restart, hint.into_iter().chain([leave]).collect());
         }
         // Restarting gives no tries back.
         let state = self.session.lesson_state();
@@ -105,13 +105,13 @@ impl PanelBuilder<'_> {
         if has_missed && !state.has_open_goals() {
             return (leave, Vec::from_iter(hint));
         }
-        let is_named = |it: &ContentBlock| matches!(it, ContentBlock::Text(text) if text.contains(&again.label));
+        let mentions_restart = |it: &ContentBlock| matches!(it, ContentBlock::Text(text) if text.contains(&restart.label));
         let may_help = 0 < self.active.hints
-            || self.part.above_task.iter().any(is_named)
+            || self.part.above_task.iter().any(mentions_restart)
             || self.session.checks().is_some_and(|(_, rules)| rules.contains(&false));
         match hint {
-            Some(hint) => (hint, may_help.then_some(again).into_iter().chain([leave]).collect()),
-            None => (leave, vec![again]),
+            Some(hint) => (hint, may_help.then_some(restart).into_iter().chain([leave]).collect()),
+            None => (leave, vec![restart]),
         }
     }
 

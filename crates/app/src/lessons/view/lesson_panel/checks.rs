@@ -10,68 +10,68 @@ use std::cmp::Ordering;
 
 /// Why a check does not hold; empty if it does.
 #[inline(never)]
-pub(super) fn progress(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
-    if check.is_unknown(seen) {
+pub(super) fn progress(lang: Lang, check: &Expression, context: &CheckContext<'_>) -> String {
+    if check.is_unknown(context) {
         return word(lang, "lesson-check-unknown");
     }
-    if check.holds(seen) {
+    if check.holds(context) {
         return String::new();
     }
-    match check.failing_comparison(seen) {
+    match check.failing_comparison(context) {
         Some((_, value, true)) => {
             text(lang, "lesson-too-long", &[("value", shown(lang, &value).into())])
         }
-        _ => describe(lang, check, seen),
+        _ => describe(lang, check, context),
     }
 }
 
 /// Whether no further action can make a check hold.
-pub(super) fn needs_restart(check: &Expression, seen: &CheckContext<'_>) -> bool {
-    check.is_unknown(seen)
-        || matches!(check.failing_comparison(seen), Some((.., true)))
-        || is_ruled_out(check, seen)
+pub(super) fn needs_restart(check: &Expression, context: &CheckContext<'_>) -> bool {
+    check.is_unknown(context)
+        || matches!(check.failing_comparison(context), Some((.., true)))
+        || is_ruled_out(check, context)
 }
 
-fn is_ruled_out(check: &Expression, seen: &CheckContext<'_>) -> bool {
+fn is_ruled_out(check: &Expression, context: &CheckContext<'_>) -> bool {
     match check {
-        Expression::Logical(a, true, b) => is_ruled_out(a, seen) || is_ruled_out(b, seen),
-        Expression::Logical(a, false, b) => is_ruled_out(a, seen) && is_ruled_out(b, seen),
+        Expression::Logical(a, true, b) => is_ruled_out(a, context) || is_ruled_out(b, context),
+        Expression::Logical(a, false, b) => is_ruled_out(a, context) && is_ruled_out(b, context),
         Expression::Not(event) => {
-            matches!(**event, Expression::Used(_) | Expression::Answered(_)) && event.holds(seen)
+            matches!(**event, Expression::Used(_) | Expression::Answered(_)) && event.holds(context)
         }
         // A count of past operations, such as lost writes, does not return to zero.
         Expression::Compare(count, [Ordering::Equal], limit) => {
             matches!(**count, Expression::Call(it, _) if it.reads_history && it.supports_past)
                 && matches!(**limit, Expression::Literal(CheckValue::Number(0)))
-                && !check.holds(seen)
+                && !check.holds(context)
         }
         Expression::Within(_, span) => {
-            seen.since.plus_micros(*span) < seen.now && !check.holds(seen)
+            context.since.plus_micros(*span) < context.now && !check.holds(context)
         }
         _ => false,
     }
 }
 
 /// Describes the first fact that determines the check's current value.
-fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
+fn describe(lang: Lang, check: &Expression, context: &CheckContext<'_>) -> String {
     let event = |id: &str, name: &str| {
-        text(lang, id, &[("a", name.into()), ("value", yes_or_no(check.holds(seen)))])
+        text(lang, id, &[("a", name.into()), ("value", yes_or_no(check.holds(context)))])
     };
     match check {
         Expression::Literal(_) => String::new(),
-        Expression::Call(..) => describe_call(lang, check, seen, None),
+        Expression::Call(..) => describe_call(lang, check, context, None),
         Expression::Answered(reply) => event("progress-answered", reply),
         Expression::Used(method) => {
             event("progress-used", &text(lang, "progress-method", &[("a", method.as_str().into())]))
         }
-        Expression::Within(_, span) if is_ruled_out(check, seen) => text(
+        Expression::Within(_, span) if is_ruled_out(check, context) => text(
             lang,
             "progress-late",
             &[("value", shown(lang, &CheckValue::Duration(*span)).into())],
         ),
-        Expression::Not(inner) | Expression::Within(inner, _) => describe(lang, inner, seen),
+        Expression::Not(inner) | Expression::Within(inner, _) => describe(lang, inner, context),
         Expression::Logical(a, _, b) => {
-            describe(lang, if a.holds(seen) == check.holds(seen) { a } else { b }, seen)
+            describe(lang, if a.holds(context) == check.holds(context) { a } else { b }, context)
         }
         Expression::Compare(a, orders, b) => match &**a {
             Expression::Call(predicate, _)
@@ -81,15 +81,15 @@ fn describe(lang: Lang, check: &Expression, seen: &CheckContext<'_>) -> String {
                 let reads_key = a
                     .subexpressions()
                     .iter()
-                    .any(|it| matches!(it, Expression::Call(word, _) if word.name == "value"));
+                    .any(|it| matches!(it, Expression::Call(function, _) if function.name == "value"));
                 let other = (!reads_key).then_some(b);
-                joined([a].into_iter().chain(other).map(|it| describe(lang, it, seen)))
+                joined([a].into_iter().chain(other).map(|it| describe(lang, it, context)))
             }
             Expression::Call(..) => {
-                describe_call(lang, a, seen, target(&a.value(seen), orders, &b.value(seen)))
+                describe_call(lang, a, context, target(&a.value(context), orders, &b.value(context)))
             }
-            Expression::Literal(_) => describe(lang, b, seen),
-            _ => describe(lang, a, seen),
+            Expression::Literal(_) => describe(lang, b, context),
+            _ => describe(lang, a, context),
         },
     }
 }
@@ -103,24 +103,24 @@ fn is_calculation(predicate: &CheckFunction) -> bool {
 fn describe_call(
     lang: Lang,
     call: &Expression,
-    seen: &CheckContext<'_>,
+    context: &CheckContext<'_>,
     target: Option<i64>,
 ) -> String {
     let Expression::Call(predicate, operands) = call else { return String::new() };
-    if let Some(names) = seen.fatal_losses(predicate.name) {
+    if let Some(names) = context.fatal_losses(predicate.name) {
         return text(lang, "progress-fatal-losses", &[("a", names.into())]);
     }
-    match (call.defined_value(seen), operands.first()) {
+    match (call.defined_value(context), operands.first()) {
         (Some(value), _) if !is_calculation(predicate) => {
-            let arguments: Vec<_> = operands.iter().map(|it| it.value(seen)).collect();
+            let arguments: Vec<_> = operands.iter().map(|it| it.value(context)).collect();
             fact(lang, predicate, &arguments, &value, target)
         }
         (None, Some(Expression::Literal(CheckValue::Text(name)))) if !call.is_computed() => {
-            let exists = seen.names().iter().any(|(_, it)| it == name);
+            let exists = context.names().iter().any(|(_, it)| it == name);
             let id = if exists { "progress-no-value" } else { "progress-no-node" };
             text(lang, id, &[("a", name.as_str().into())])
         }
-        _ => joined(operands.iter().map(|it| describe(lang, it, seen))),
+        _ => joined(operands.iter().map(|it| describe(lang, it, context))),
     }
 }
 
@@ -150,9 +150,9 @@ fn fact(
         }
         _ => Arg::from(shown(lang, arg)),
     };
-    let mut all: Vec<_> =
+    let mut message_args: Vec<_> =
         ["a", "b"].into_iter().zip(predicate.args.iter().zip(args).map(subject)).collect();
-    all.push(match value {
+    message_args.push(match value {
         CheckValue::Bool(holds) => ("value", yes_or_no(*holds)),
         _ => ("value", shown(lang, value).into()),
     });
@@ -160,9 +160,9 @@ fn fact(
         let id = if target.is_some() { "progress-count-of" } else { "progress-count" };
         let last = target.unwrap_or(count);
         let counts = [("n", count.to_string().into()), ("of", last.to_string().into())];
-        all.extend([("count", text(lang, id, &counts).into()), ("n", last.unsigned_abs().into())]);
+        message_args.extend([("count", text(lang, id, &counts).into()), ("n", last.unsigned_abs().into())]);
     }
-    text(lang, &format!("progress-of-{}", predicate.name.replace('_', "-")), &all)
+    text(lang, &format!("progress-of-{}", predicate.name.replace('_', "-")), &message_args)
 }
 
 fn yes_or_no(holds: bool) -> Arg {

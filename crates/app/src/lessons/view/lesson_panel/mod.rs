@@ -42,58 +42,58 @@ pub fn draw(session: &Session) -> Option<LessonPartView> {
     Some(view)
 }
 
-fn for_learner(view: &PanelBuilder<'_>) -> Option<LessonPartView> {
-    let PanelBuilder { session, lesson, active, part, .. } = *view;
-    let (main, secondary_buttons) = view.buttons();
+fn for_learner(builder: &PanelBuilder<'_>) -> Option<LessonPartView> {
+    let PanelBuilder { session, lesson, active, part, .. } = *builder;
+    let (main, secondary_buttons) = builder.buttons();
     let is_watching = matches!(active.phase, PartPhase::Watching(_));
-    let over = (active.phase.is_finished() || active.result.is_some() && !is_watching)
+    let is_finished = (active.phase.is_finished() || active.result.is_some() && !is_watching)
         && active.presented.is_none();
-    let after = view.result_prose();
-    let body = view.body();
+    let after = builder.result_prose();
+    let body = builder.body();
     let mut before =
-        view.prose(ValuesAt::PartStart).pieces(&part.above_task, active.follow_up_answer);
+        builder.prose(ValuesAt::PartStart).pieces(&part.above_task, active.follow_up_answer);
     let mut labels = session.lessons.part_view()?.buttons.iter().map(String::as_str);
     prose::label_buttons(&mut before, &mut labels);
     if part.setup.contains(&LessonLine::Restart)
-        && !view.is_in_course()
+        && !builder.is_in_course()
         && active.presented.is_none()
         && !session.lessons.part_view()?.hides(Detail::Roles)
     {
-        before.insert(0, BlockView::Text(Rich::from_markup(&view.translate("lesson-anew"))));
+        before.insert(0, BlockView::Text(Rich::from_markup(&builder.translate("lesson-anew"))));
     }
     let mut after =
-        if over { after.pieces(&part.after_task, active.follow_up_answer) } else { Vec::new() };
+        if is_finished { after.pieces(&part.after_task, active.follow_up_answer) } else { Vec::new() };
     prose::label_buttons(&mut after, &mut labels);
     if !session.lessons.shows_follow_up() && part.rule.is_none() {
         moments::append_evidence(&mut after, &body);
-    } else if over && part.after_task.is_empty() {
+    } else if is_finished && part.after_task.is_empty() {
         after.extend(moments::outage_cause(session));
     }
-    let is_alone = session.open_attempt().is_none()
+    let is_self_study = session.open_attempt().is_none()
         && active.presented.is_none()
-        && !view.is_in_course()
+        && !builder.is_in_course()
         && lesson.challenge.is_none();
-    if over && is_alone && view.is_at_end() && !view.has_open_follow_up() {
-        let id = if view.skipped_part().is_some() { "lesson-end-skipped" } else { "lesson-end" };
-        after.push(BlockView::Text(Rich::from_markup(&view.translate(id))));
+    if is_finished && is_self_study && builder.is_at_end() && !builder.has_open_follow_up() {
+        let id = if builder.skipped_part().is_some() { "lesson-end-skipped" } else { "lesson-end" };
+        after.push(BlockView::Text(Rich::from_markup(&builder.translate(id))));
     }
-    let known = session.lessons.progress.of(&lesson.id);
-    let is_known = known.is_some_and(|own| own.done && own.unsolved.is_empty());
-    if is_known && is_alone && active.part == 0 {
-        before.insert(0, BlockView::Text(Rich::from_markup(&view.translate("lesson-known"))));
+    let saved_progress = session.lessons.progress.of(&lesson.id);
+    let was_completed = saved_progress.is_some_and(|it| it.done && it.unsolved.is_empty());
+    if was_completed && is_self_study && active.part == 0 {
+        before.insert(0, BlockView::Text(Rich::from_markup(&builder.translate("lesson-known"))));
     }
     Some(LessonPartView {
-        position: view.part_heading(),
+        position: builder.part_heading(),
         lesson: lesson.title.clone(),
         title: part.title.clone(),
-        parts: view.parts(),
+        parts: builder.parts(),
         before,
         after,
-        status: view.status(&body),
+        status: builder.status(&body),
         body,
         main_button: Some(main),
         secondary_buttons,
-        back_button: view.back(),
+        back_button: builder.back(),
         assignment: super::assignment::nav(session),
         warnings: super::attempt_warnings::for_exercise(session),
     })
@@ -135,7 +135,7 @@ impl PanelBuilder<'_> {
     fn translate(&self, id: &str) -> String {
         word(self.lang, id)
     }
-    /// A renderer for lesson text that takes its values from the moment `when`.
+    /// A renderer for lesson text that takes its values from the moment `values_at`.
     fn prose(&self, values_at: ValuesAt) -> Prose<'_> {
         Prose { session: self.session, values_at, is_result: false }
     }
@@ -152,15 +152,15 @@ impl PanelBuilder<'_> {
     }
 
     fn part_heading(&self) -> String {
-        if let Some(given) = self.session.open_attempt() {
-            return super::hand_in::part_heading(self.session, given);
+        if let Some(attempt) = self.session.open_attempt() {
+            return super::hand_in::part_heading(self.session, attempt);
         }
-        let class = &self.session.lessons;
-        let lessons: Vec<_> = class.listed().filter(|it| it.1.challenge.is_none()).collect();
+        let lesson_state = &self.session.lessons;
+        let lessons: Vec<_> = lesson_state.listed().filter(|it| it.1.challenge.is_none()).collect();
         let Some(nth) = lessons.iter().position(|it| it.1.id == self.lesson.id) else {
             return chapter(self.lang, self.lesson.chapter);
         };
-        let chapter = class.course.chapters[lessons[nth].0].title.as_str();
+        let chapter = lesson_state.course.chapters[lessons[nth].0].title.as_str();
         let args = [
             ("chapter", Arg::from(chapter)),
             ("nth", (nth + 1).into()),
@@ -170,10 +170,10 @@ impl PanelBuilder<'_> {
         text(self.lang, "lesson-place", &args)
     }
     fn parts(&self) -> Vec<PartMark> {
-        let (all, behind) = (self.lesson.parts.iter().enumerate(), self.session.parts_passed());
-        all.map(|(nth, part)| {
+        let (parts, passed) = (self.lesson.parts.iter().enumerate(), self.session.parts_passed());
+        parts.map(|(nth, part)| {
             let is_current = nth == self.active.part;
-            let is_visited = nth < behind && !is_current;
+            let is_visited = nth < passed && !is_current;
             let is_skipped = is_visited && self.session.has_skipped(nth);
             let title = part.title.as_str();
             PartMark {
@@ -185,18 +185,18 @@ impl PanelBuilder<'_> {
                 is_current,
                 is_visited,
                 is_skipped,
-                message: (nth <= behind && !is_current)
+                message: (nth <= passed && !is_current)
                     .then_some(Message::Lessons(LessonsMessage::GoToPart(nth))),
             }
         })
         .collect()
     }
 
-    fn choice(&self, choice: Option<usize>, none: &str) -> Rich {
+    fn choice(&self, choice: Option<usize>, fallback_id: &str) -> Rich {
         let Task::Predict(predict) = &self.part.task else { return Rich::default() };
         match choice.and_then(|nth| predict.choices.get(nth)) {
             Some((text, _)) => self.rich(text),
-            None => Rich::from_markup(&self.translate(none)),
+            None => Rich::from_markup(&self.translate(fallback_id)),
         }
     }
     fn body(&self) -> TaskView {
@@ -214,20 +214,20 @@ impl PanelBuilder<'_> {
                         .collect(),
                 }
             }
-            (Task::Predict(predict), PartPhase::Watching(seeing)) => TaskView::Watch {
+            (Task::Predict(predict), PartPhase::Watching(prediction)) => TaskView::Watch {
                 question: self.rich(&predict.question),
-                prediction: self.choice(seeing.guess, "lesson-no-guess"),
+                prediction: self.choice(prediction.guess, "lesson-no-guess"),
             },
-            (Task::Predict(_), PartPhase::Watched(seeing)) => {
-                let (moments, cause) = moments::draw(self.session, &seeing);
+            (Task::Predict(_), PartPhase::Watched(prediction)) => {
+                let (moments, cause) = moments::draw(self.session, &prediction);
                 TaskView::Outcome {
-                    prediction: self.choice(seeing.guess, "lesson-no-guess"),
-                    outcome: self.choice(seeing.outcome, "lesson-other"),
+                    prediction: self.choice(prediction.guess, "lesson-no-guess"),
+                    outcome: self.choice(prediction.outcome, "lesson-other"),
                     moments,
                     cause,
                 }
             }
-            (Task::Exercise(exercise), stage) => self.work(exercise, stage == PartPhase::Solved),
+            (Task::Exercise(exercise), phase) => self.work(exercise, phase == PartPhase::Solved),
             _ => TaskView::Read,
         }
     }
@@ -235,14 +235,14 @@ impl PanelBuilder<'_> {
         let (goals, rules) = self.session.checks().unwrap_or_default();
         // The course and the challenges say in their own words what is missing.
         let has_figures = !solved && self.part.rule.is_none() && self.lesson.challenge.is_none();
-        let check = |yes: &'static str, no: &'static str| {
-            move |((text, ask), holds): (&(String, slotlab_what_if::checks::Expression), bool)| {
+        let check = |holds_id: &'static str, fails_id: &'static str| {
+            move |((text, expression), holds): (&(String, slotlab_what_if::checks::Expression), bool)| {
                 CheckView {
                     text: self.rich(text),
                     holds,
-                    status: self.translate(if holds { yes } else { no }),
+                    status: self.translate(if holds { holds_id } else { fails_id }),
                     current_value: if has_figures {
-                        self.prose(ValuesAt::Now).check_progress(ask)
+                        self.prose(ValuesAt::Now).check_progress(expression)
                     } else {
                         String::new()
                     },
@@ -287,16 +287,16 @@ impl PanelBuilder<'_> {
 
     /// The first other part whose exercise was left unsolved.
     fn skipped_part(&self) -> Option<usize> {
-        let mut behind = (0..self.session.parts_passed()).filter(|nth| *nth != self.active.part);
-        behind.find(|nth| self.session.has_skipped(*nth))
+        let mut passed_parts = (0..self.session.parts_passed()).filter(|nth| *nth != self.active.part);
+        passed_parts.find(|nth| self.session.has_skipped(*nth))
     }
     /// Whether no new part remains: this is the last part, or a solved exercise that the learner returned to from the
     /// end.
     fn is_at_end(&self) -> bool {
-        let all = self.lesson.parts.len();
-        let is_made_up =
-            self.active.phase == PartPhase::Solved && self.session.parts_passed() == all;
-        self.active.part + 1 == all || is_made_up
+        let part_count = self.lesson.parts.len();
+        let has_returned =
+            self.active.phase == PartPhase::Solved && self.session.parts_passed() == part_count;
+        self.active.part + 1 == part_count || has_returned
     }
     /// Whether there is a question about the cause that was not answered.
     fn has_open_follow_up(&self) -> bool {
@@ -327,13 +327,13 @@ impl PanelBuilder<'_> {
 }
 
 /// The name of a chapter.
-pub(crate) fn chapter(lang: Lang, place: usize) -> String {
-    word(lang, chapter_id(place))
+pub(crate) fn chapter(lang: Lang, index: usize) -> String {
+    word(lang, chapter_id(index))
 }
 
 /// The message ID of a chapter's name.
-pub(crate) fn chapter_id(place: usize) -> &'static str {
-    match CHAPTERS.get(place) {
+pub(crate) fn chapter_id(index: usize) -> &'static str {
+    match CHAPTERS.get(index) {
         Some(&"build") => "map-build",
         Some(&"keys") => "map-keys",
         Some(&"failures") => "map-failures",

@@ -15,21 +15,21 @@ use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 
 /// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
-pub(super) fn draw(session: &Session, seeing: &PredictionRun) -> (Vec<MomentLink>, String) {
-    last(session, seeing, seeing.end, moments::MAX_MOMENTS)
+pub(super) fn draw(session: &Session, prediction: &PredictionRun) -> (Vec<MomentLink>, String) {
+    last(session, prediction, prediction.end, moments::MAX_MOMENTS)
 }
 
 /// Like `draw`, but limited to the last `count` moments up to `end`.
 pub(super) fn last(
     session: &Session,
-    seeing: &PredictionRun,
+    prediction: &PredictionRun,
     end: Time,
     count: usize,
 ) -> (Vec<MomentLink>, String) {
     let Some(run) = &session.run else { return Default::default() };
-    let all = moments::of(session.lesson_state(), seeing).into_iter().filter(|it| it.0 <= end);
-    let mut found: Vec<(Time, String, bool)> = with_narrator(session, run, |narrator| {
-        all.map(|(at, moment)| match moment {
+    let until_end = moments::of(session.lesson_state(), prediction).into_iter().filter(|it| it.0 <= end);
+    let mut rows: Vec<(Time, String, bool)> = with_narrator(session, run, |narrator| {
+        until_end.map(|(at, moment)| match moment {
             RunMoment::Chapter(story, index) => {
                 (at, narrator.chapter(&story, &story.chapters[index]).title, false)
             }
@@ -39,22 +39,22 @@ pub(super) fn last(
         })
         .collect()
     });
-    found.dedup();
-    let extra = found.len().saturating_sub(count);
-    found.drain(..extra);
+    rows.dedup();
+    let extra = rows.len().saturating_sub(count);
+    rows.drain(..extra);
     let now = run.world().now();
-    let last = found.iter().rposition(|(at, ..)| *at <= now);
-    let times: Vec<Time> = found.iter().map(|(at, ..)| *at).collect();
+    let last = rows.iter().rposition(|(at, ..)| *at <= now);
+    let times: Vec<Time> = rows.iter().map(|(at, ..)| *at).collect();
     let times = row(session.page.lang, run.zero(), &times);
     let moments =
-        found.into_iter().zip(times).enumerate().map(|(nth, ((at, text, is_code), time))| {
+        rows.into_iter().zip(times).enumerate().map(|(nth, ((at, text, is_code), time))| {
             MomentLink {
                 at,
                 time,
                 text,
                 is_code,
                 msg: Message::Playback(PlaybackMessage::Seek(at)),
-                is_current: last == Some(nth) && now < seeing.end,
+                is_current: last == Some(nth) && now < prediction.end,
             }
         });
     let cause = outage::cause(session.page.lang, run).filter(|_| !session.lessons.hides_replicas());
@@ -77,10 +77,10 @@ pub(super) fn append_evidence(text: &mut Vec<BlockView>, task: &TaskView) {
 /// The result of a step that has no text for it: why the cluster that the learner has broken stays down.
 pub(super) fn outage_cause(session: &Session) -> Option<BlockView> {
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
-    let (diagnosis, wording) =
+    let (diagnosis, formatter) =
         (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
     let cause = diagnosis.causes().next().filter(|_| diagnosis.is_down)?;
     let description =
-        format!("{}. {}", wording.title(cause), outage::cause_text(wording, run, cause));
+        format!("{}. {}", formatter.title(cause), outage::cause_text(formatter, run, cause));
     Some(BlockView::Text(Rich::of(&description)))
 }

@@ -149,11 +149,11 @@ impl PanelBuilder<'_> {
             Press::AskFollowUp => "present-ask",
             Press::AnswerFollowUp(_) => "present-answer",
             Press::Reveal(Reveal::Moment(_)) => {
-                let of =
+                let total =
                     state.reveals().iter().filter(|it| matches!(it, Reveal::Moment(_))).count();
                 let args = [
                     ("nth", Arg::from(self.active.presented.as_ref()?.reveals_shown)),
-                    ("of", of.into()),
+                    ("of", total.into()),
                 ];
                 return Some(text(self.lang, "present-how", &args));
             }
@@ -172,28 +172,28 @@ impl PanelBuilder<'_> {
         presented: &Presented,
         predict: &Prediction,
     ) -> TaskView {
-        let seen = match self.active.phase {
-            PartPhase::Watched(seeing) if 0 < presented.reveals_shown => Some(seeing),
+        let watched = match self.active.phase {
+            PartPhase::Watched(prediction) if 0 < presented.reveals_shown => Some(prediction),
             _ => None,
         };
         let choices = predict.choices.iter().enumerate().map(|(nth, (text, _))| PollChoice {
             text: self.rich(text),
             votes: presented.votes(self.active.part, nth),
-            is_outcome: seen.map(|seen| seen.outcome == Some(nth)),
+            is_outcome: watched.map(|watched| watched.outcome == Some(nth)),
         });
         let reveals = self.session.lesson_state().reveals();
-        let (mut told, mut cause) = (Vec::new(), String::new());
-        if let Some(seen) = seen.filter(|_| !presented.is_follow_up_asked)
+        let (mut shown_moments, mut cause) = (Vec::new(), String::new());
+        if let Some(watched) = watched.filter(|_| !presented.is_follow_up_asked)
             && let Some(Reveal::Moment(at)) = reveals.get(presented.reveals_shown - 1)
         {
-            (told, cause) = moments::last(self.session, &seen, *at, MAX_MOMENTS);
+            (shown_moments, cause) = moments::last(self.session, &watched, *at, MAX_MOMENTS);
         }
         TaskView::Poll {
             question: self.rich(&predict.question),
             choices: choices.collect(),
             can_count: matches!(self.active.phase, PartPhase::Predicting { .. }),
-            is_other_outcome: seen.is_some_and(|seen| seen.outcome.is_none()),
-            moments: told,
+            is_other_outcome: watched.is_some_and(|watched| watched.outcome.is_none()),
+            moments: shown_moments,
             // A step that explains its result needs no diagnosis.
             cause: if presented.reveals_shown == reveals.len() { cause } else { String::new() },
         }

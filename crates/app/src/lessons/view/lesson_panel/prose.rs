@@ -55,22 +55,22 @@ impl Prose<'_> {
     }
     /// The reply to whichever of these lines was run last, in a part that has no prompt to show it.
     fn reply(&self, lines: &[LessonLine]) -> Option<BlockView> {
-        let class = &self.session.lessons;
-        let run = self.session.run.as_ref().filter(|_| !class.allows(Control::Prompt))?;
+        let lessons = &self.session.lessons;
+        let run = self.session.run.as_ref().filter(|_| !lessons.allows(Control::Prompt))?;
         let entry = run.log().get(*run.index().typed().last()?)?;
         let EntryKind::Action(Action::Type { line, .. } | Action::Shell { line, .. }) = &entry.kind
         else {
             return None;
         };
-        let is_own = class.active.as_ref()?.part_start()?.at < entry.at
+        let is_from_lines = lessons.active.as_ref()?.part_start()?.at < entry.at
             && lines.contains(&LessonLine::Type(line.clone()));
-        is_own.then(|| BlockView::Output(partial_output(self.session)))
+        is_from_lines.then(|| BlockView::Output(partial_output(self.session)))
     }
     pub(super) fn lines(&self, lines: &[LessonLine]) -> BlockView {
         let line = |line: &LessonLine| {
-            let (description, works) = super::line(self.session.page.lang, line);
+            let (description, is_clickable) = super::line(self.session.page.lang, line);
             let description = submit_label(self.session, line).unwrap_or(description);
-            (description, works.then(|| Message::Lessons(LessonsMessage::RunLine(line.clone()))))
+            (description, is_clickable.then(|| Message::Lessons(LessonsMessage::RunLine(line.clone()))))
         };
         BlockView::Commands(lines.iter().map(line).collect())
     }
@@ -109,10 +109,10 @@ impl Prose<'_> {
         ))
     }
     /// How far a check is from holding.
-    pub(super) fn check_progress(&self, ask: &Expression) -> String {
+    pub(super) fn check_progress(&self, check: &Expression) -> String {
         let lang = self.session.page.lang;
         self.session
-            .with_check_context(|seen| super::checks::progress(lang, ask, seen))
+            .with_check_context(|context| super::checks::progress(lang, check, context))
             .unwrap_or_default()
     }
 }

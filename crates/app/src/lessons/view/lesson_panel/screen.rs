@@ -22,12 +22,12 @@ const MAX_MOMENTS: usize = 4;
 /// `has_views` says whether the lab has other views than the ring.
 pub(crate) fn draw(
     session: &Session,
-    class: Option<&LessonPartView>,
+    part_panel: Option<&LessonPartView>,
     has_views: bool,
 ) -> LessonScreenView {
-    if let Some(class) = class {
+    if let Some(part_panel) = part_panel {
         return PanelBuilder::new(session)
-            .map(|it| it.screen(class, has_views))
+            .map(|it| it.screen(part_panel, has_views))
             .unwrap_or_default();
     }
     let can_return = session.lessons.screen.original(&session.labs).is_some();
@@ -92,17 +92,17 @@ pub(crate) fn select_answer(session: &Session, index: usize) -> Option<Message> 
 
 impl PanelBuilder<'_> {
     #[inline(never)]
-    fn screen(&self, class: &LessonPartView, has_views: bool) -> LessonScreenView {
+    fn screen(&self, part_panel: &LessonPartView, has_views: bool) -> LessonScreenView {
         let state = &self.session.lessons;
         let part = state.part_view().unwrap_or(&self.part.view);
-        let (nth, of) = steps::position(self.session)
+        let (nth, total) = steps::position(self.session)
             .unwrap_or((self.active.part + 1, self.lesson.parts.len()));
         LessonScreenView {
-            step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", of.into())]),
+            step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", total.into())]),
             prediction: self.prediction(),
             answer_fields: self.answer_fields(),
             shows_follow_up: state.shows_follow_up(),
-            moments: sample_moments(&class.body),
+            moments: sample_moments(&part_panel.body),
             time_button: self.time_button().filter(|_| !part.offers(Control::Timeline)),
             has_prompt: part.offers(Control::Prompt),
             has_timeline: part.offers(Control::Timeline),
@@ -115,19 +115,19 @@ impl PanelBuilder<'_> {
     }
 
     fn prediction(&self) -> Option<AnsweredQuestion> {
-        let (Task::Predict(predict), PartPhase::Watching(seeing) | PartPhase::Watched(seeing)) =
+        let (Task::Predict(predict), PartPhase::Watching(prediction_run) | PartPhase::Watched(prediction_run)) =
             (&self.part.task, self.active.phase)
         else {
             return None;
         };
         let mut choices: Vec<_> = predict.choices.iter().map(|(text, _)| self.rich(text)).collect();
         let is_over = matches!(self.active.phase, PartPhase::Watched(_));
-        let outcome = is_over.then(|| seeing.outcome.unwrap_or(choices.len()));
+        let outcome = is_over.then(|| prediction_run.outcome.unwrap_or(choices.len()));
         if outcome == Some(choices.len()) {
             choices.push(self.choice(None, "lesson-other"));
         }
         let question = self.rich(&predict.question);
-        Some(AnsweredQuestion { question, choices, selected: seeing.guess, outcome })
+        Some(AnsweredQuestion { question, choices, selected: prediction_run.guess, outcome })
     }
 
     fn time_button(&self) -> Option<Button> {

@@ -45,12 +45,12 @@ pub(super) fn draw(cluster: &LiveCluster<'_>) -> Diagram {
 
 fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief {
     let (lang, member) = (cluster.frame.lang, &cluster.members.0[observer]);
-    let plain = |class, id: &str| Belief { class, word: word(lang, id), detail: String::new() };
+    let without_detail = |class, id: &str| Belief { class, word: word(lang, id), detail: String::new() };
     let Some(node) = cluster.run.world().node(member.ix) else {
-        return plain("none", "beliefs-no-view");
+        return without_detail("none", "beliefs-no-view");
     };
     let Some(line) = cluster.members.0[subject].id.and_then(|id| member.entry_for(id)) else {
-        return plain("none", "beliefs-unknown");
+        return without_detail("none", "beliefs-unknown");
     };
     let args = [
         ("count", u64::from(line.reports).into()),
@@ -69,8 +69,8 @@ fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief 
             word: "PFAIL".into(),
             detail: text(lang, "beliefs-of-quorum", &args),
         },
-        _ if observer == subject => Belief { detail: role, ..plain("own", "beliefs-itself") },
-        _ => Belief { detail: role, ..plain("ok", "beliefs-ok") },
+        _ if observer == subject => Belief { detail: role, ..without_detail("own", "beliefs-itself") },
+        _ => Belief { detail: role, ..without_detail("ok", "beliefs-ok") },
     };
     match cluster.facts.of_entry(member.ix, line.id) {
         Some(detail) => Belief { detail, ..belief },
@@ -109,11 +109,11 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
     let left = MARGIN + name_width + 8.0;
     let width = ((frame.width - left) / count as f64).clamp(MIN_COLUMN_WIDTH, 128.0);
     // A narrow column is headed by the end of its name, without what all names begin with.
-    let shared = if width < name_width - 10.0 { shared_prefix(&marks) } else { 0 };
+    let prefix_len = if width < name_width - 10.0 { shared_prefix(&marks) } else { 0 };
     // On a phone the status line below has a third line.
     let room = frame.height - HEADER_HEIGHT - if frame.width < 400.0 { 18.0 } else { 2.0 };
     let height = (room / count as f64).clamp(MIN_ROW, 44.0);
-    let disc = DISC.min(height - 3.0);
+    let disc_size = DISC.min(height - 3.0);
     let (right, mut diagram) = (left + width * count as f64, Diagram::default());
     for (node, mut mark) in marks.into_iter().enumerate() {
         let (x, y) = (left + width * node as f64, HEADER_HEIGHT + height * node as f64);
@@ -121,7 +121,7 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
             "mono b mid",
             at(x + width / 2.0, 16.0),
             fit(
-                &mark.name.chars().skip(shared).collect::<String>(),
+                &mark.name.chars().skip(prefix_len).collect::<String>(),
                 Typeface::MonoSmall,
                 width + 4.0,
             ),
@@ -144,7 +144,7 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
             ));
         }
         mark.note.clear();
-        diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), disc));
+        diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), disc_size));
     }
     let bottom = HEADER_HEIGHT + height * count as f64;
     let (timeline, end) = failure_timeline::draw(cluster, (left, right), bottom + 12.0)
@@ -168,14 +168,14 @@ fn cell(belief: &Belief, corner: Point, (width, height): (f64, f64)) -> Vec<Shap
     let frame = |class: &str| {
         rounded(class, at(corner.x + 1.5, corner.y + 2.0), (width - 3.0, height - 4.0), 6.0)
     };
-    let (back, class) = match belief.class {
+    let (background, class) = match belief.class {
         "fail" => (Some(frame("tag-fail")), "mid b bad"),
         "pfail" => (Some(frame("tag-warn dashed")), "mid b wrn"),
         "ok" => (None, "mid"),
         _ => (None, "mid mut"),
     };
     let (x, y) = (corner.x + width / 2.0, corner.y + height / 2.0);
-    let mut shapes: Vec<Shape> = back.into_iter().collect();
+    let mut shapes: Vec<Shape> = background.into_iter().collect();
     if width < MIN_TEXT_CELL.0 {
         let is_failure = !shapes.is_empty();
         let sign = if is_failure {
@@ -212,13 +212,13 @@ fn tally(cluster: &LiveCluster<'_>, subject: usize) -> Option<([usize; 3], u32)>
         .0
         .iter()
         .filter(|member| member.own_entry.is_some() && member.id != Some(id));
-    let doubts: Vec<&NodeTableEntry> = observers
+    let failing_entries: Vec<&NodeTableEntry> = observers
         .clone()
-        .filter_map(|it| it.failing_peers.iter().find(|line| line.id == id))
+        .filter_map(|it| it.failing_peers.iter().find(|entry| entry.id == id))
         .collect();
-    let fail = doubts.iter().filter(|line| line.flags.has(Flags::FAIL)).count();
-    let reports = doubts.iter().map(|line| line.reports).max()?;
-    Some(([observers.count() - doubts.len(), doubts.len() - fail, fail], reports))
+    let fail = failing_entries.iter().filter(|entry| entry.flags.has(Flags::FAIL)).count();
+    let reports = failing_entries.iter().map(|entry| entry.reports).max()?;
+    Some(([observers.count() - failing_entries.len(), failing_entries.len() - fail, fail], reports))
 }
 
 /// Draws the summary for a large cluster: one bar for each node that is suspected by another.
@@ -228,9 +228,9 @@ fn summary(cluster: &LiveCluster<'_>) -> Diagram {
     let needed = cluster.service.owners().len() / 2 + 1;
     let suspects: Vec<_> =
         (0..cluster.len()).filter_map(|node| Some((node, tally(cluster, node)?))).collect();
-    let healthy =
+    let healthy_text =
         text(frame.lang, "beliefs-healthy", &[("count", (cluster.len() - suspects.len()).into())]);
-    let says = |([ok, pfail, fail], reports): ([usize; 3], u32)| {
+    let describe = |([ok, pfail, fail], reports): ([usize; 3], u32)| {
         let reports = text(
             frame.lang,
             "beliefs-reports-needed",
@@ -241,28 +241,28 @@ fn summary(cluster: &LiveCluster<'_>) -> Diagram {
     if frame.is_text {
         let rows = suspects
             .iter()
-            .map(|&(node, tally)| vec![cluster.members.0[node].name.clone(), says(tally)]);
+            .map(|&(node, tally)| vec![cluster.members.0[node].name.clone(), describe(tally)]);
         let table = frame.table("beliefs-title", &["column-node", "table-state"], rows.collect());
-        return Diagram { tables: vec![Table { caption: healthy, ..table }], ..Diagram::default() };
+        return Diagram { tables: vec![Table { caption: healthy_text, ..table }], ..Diagram::default() };
     }
     let size = (frame.width, HEADER_HEIGHT + ROW * suspects.len() as f64);
     let mut diagram = Diagram {
         size,
-        shapes: vec![label("t13", at(MARGIN, 18.0), healthy)],
+        shapes: vec![label("t13", at(MARGIN, 18.0), healthy_text)],
         ..Diagram::default()
     };
     for (nth, (node, tally)) in suspects.into_iter().enumerate() {
         let (mut mark, y) = (cluster.mark(node), HEADER_HEIGHT + ROW * nth as f64);
         let mut x = 2.0 * MARGIN + mark.width(DISC);
-        let unit = (frame.width - x) / tally.0.iter().sum::<usize>().max(1) as f64;
-        diagram.shapes.push(label("sec", at(x, y + 14.0), says(tally)));
+        let width_per_node = (frame.width - x) / tally.0.iter().sum::<usize>().max(1) as f64;
+        diagram.shapes.push(label("sec", at(x, y + 14.0), describe(tally)));
         for (class, count) in ["tint sh-none", "tag-warn dashed", "tag-fail"]
             .into_iter()
             .zip(tally.0)
             .filter(|it| 0 < it.1)
         {
-            diagram.shapes.push(rounded(class, at(x, y + 20.0), (unit * count as f64, 14.0), 3.0));
-            x += unit * count as f64;
+            diagram.shapes.push(rounded(class, at(x, y + 20.0), (width_per_node * count as f64, 14.0), 3.0));
+            x += width_per_node * count as f64;
         }
         mark.note.clear();
         diagram.targets.push(mark.target(at(MARGIN + mark.width(DISC) / 2.0, y + ROW / 2.0), DISC));

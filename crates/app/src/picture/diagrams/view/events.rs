@@ -41,8 +41,8 @@ pub(super) fn node_of(entry: &Entry) -> Option<ContainerIx> {
 fn is_shown(entry: &Entry) -> bool {
     match &entry.kind {
         EntryKind::Action(_) => importance(entry) == Importance::Major,
-        EntryKind::Container(life) => matches!(
-            life,
+        EntryKind::Container(container_event) => matches!(
+            container_event,
             ContainerEvent::Exited(_)
                 | ContainerEvent::PowerLost
                 | ContainerEvent::Ready
@@ -51,10 +51,10 @@ fn is_shown(entry: &Entry) -> bool {
                 | ContainerEvent::NetworkLost
         ),
         EntryKind::Server(ServerEvent::VoteDenied { why, .. }) => *why != Denial::VoterIsReplica,
-        EntryKind::Server(fact) => {
-            subject(fact).is_some()
+        EntryKind::Server(event) => {
+            subject(event).is_some()
                 || matches!(
-                    fact,
+                    event,
                     ServerEvent::ElectionScheduled { .. }
                         | ServerEvent::ElectionStarted { .. }
                         | ServerEvent::VoteReceived { .. }
@@ -73,9 +73,9 @@ fn is_shown(entry: &Entry) -> bool {
     }
 }
 
-/// The node that a fact is about, for facts that many nodes report.
-pub(super) fn subject(fact: &ServerEvent) -> Option<NodeId> {
-    match *fact {
+/// The node that a server event is about, for events that many nodes report.
+pub(super) fn subject(event: &ServerEvent) -> Option<NodeId> {
+    match *event {
         ServerEvent::Pfail { peer }
         | ServerEvent::PfailCleared { peer }
         | ServerEvent::FailureReported { peer, .. }
@@ -95,7 +95,7 @@ pub(super) fn subject(fact: &ServerEvent) -> Option<NodeId> {
 fn can_merge(first: &Entry, next: &Entry, is_large: bool) -> bool {
     let Some((a, b)) = first.server_event().zip(next.server_event()) else { return false };
     let sender = |entry: &Entry| message(entry).map(|(_, from)| from);
-    let is_like = discriminant(a) == discriminant(b) && subject(a) == subject(b);
+    let is_similar = discriminant(a) == discriminant(b) && subject(a) == subject(b);
     let is_copy = match a {
         ServerEvent::Voted { .. } | ServerEvent::VoteReceived { .. } | ServerEvent::Fail { .. } => {
             false
@@ -103,8 +103,8 @@ fn can_merge(first: &Entry, next: &Entry, is_large: bool) -> bool {
         ServerEvent::WriteLost { .. } => true,
         _ => sender(first).is_some() && sender(first) == sender(next),
     };
-    let window = if is_large { 20_000_000 } else { 1_000_000 };
-    is_like && (is_large || is_copy) && next.at.micros_since(first.at) < window
+    let window_us = if is_large { 20_000_000 } else { 1_000_000 };
+    is_similar && (is_large || is_copy) && next.at.micros_since(first.at) < window_us
 }
 
 /// The last rows up to the cursor, and whether earlier ones were left out.
@@ -127,7 +127,7 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
             Some(ServerEvent::FailureReported { peer, .. }) if failed.contains(peer) => continue,
             _ => {}
         }
-        // An event is never merged into a row above a fault or another entry that is not a fact.
+        // An event is never merged into a row above a fault or another entry that is not a server event.
         let recent =
             rows.iter_mut().rev().take(LOOK_BACK).take_while(|row| row[0].server_event().is_some());
         match recent.into_iter().find(|row| can_merge(row[0], entry, is_large)) {
@@ -141,8 +141,8 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
 
 /// Returns an entry and its chain of causes. A FAIL has several: the node's own suspicion and the reports it received.
 pub(super) fn causes(run: &Run, entry: &Entry, rows: &[Row<'_>]) -> Vec<EntryId> {
-    let who = |id: NodeId| run.world().container_of_any_id(id).map(EntrySource::Container);
-    let chain = std::iter::successors(Some(entry), |entry| find_cause(run.log(), entry, &who));
+    let source_of = |id: NodeId| run.world().container_of_any_id(id).map(EntrySource::Container);
+    let chain = std::iter::successors(Some(entry), |entry| find_cause(run.log(), entry, &source_of));
     let chain: Vec<&Entry> = chain.take(MAX_CAUSES).collect();
     let counts_for =
         |report: &Entry, fail: &Entry| match (report.server_event(), fail.server_event()) {

@@ -23,21 +23,21 @@ pub(super) fn draw(
     top: f64,
 ) -> Option<(Vec<Shape>, f64)> {
     let members = &cluster.members.0;
-    let doubted = |node: usize| {
+    let suspected = |node: usize| {
         Some((node, members[node].id.filter(|id| cluster.members.is_flagged_failing(*id))?))
     };
-    let is_away = |node: &usize| {
+    let is_unreachable = |node: &usize| {
         !members[*node].is_responsive() || cluster.service.cut_off.contains(&members[*node].ix)
     };
     let (subject, id) =
-        cluster.selected.into_iter().chain((0..members.len()).filter(is_away)).find_map(doubted)?;
+        cluster.selected.into_iter().chain((0..members.len()).filter(is_unreachable)).find_map(suspected)?;
     let rows: Vec<_> = (0..members.len())
         .filter_map(|node| Some((node, flag_times(cluster, node, id)?)))
         .collect();
     let times = || rows.iter().flat_map(|(_, times)| times.iter().flatten().copied());
     let (first, last) = (times().min()?, times().max()?);
     // The last change is placed at two thirds of the width, so that its bar has room for the time label.
-    let x = |time: Time| {
+    let x_of = |time: Time| {
         left + (right - left)
             * (0.05
                 + 0.6 * time.micros_since(first) as f64 / last.micros_since(first).max(1) as f64)
@@ -54,12 +54,12 @@ pub(super) fn draw(
         ));
         shapes.push(rounded("tint sh-none", at(left, y), (right - left, ROW - 4.0), 3.0));
         for (class, flag, time, end) in [
-            ("tag-warn dashed", "PFAIL", pfail, fail.map_or(right, x)),
+            ("tag-warn dashed", "PFAIL", pfail, fail.map_or(right, x_of)),
             ("tag-fail", "FAIL", fail, right),
         ] {
             let Some(time) = *time else { continue };
             let (from, description) =
-                (x(time), format!("{flag} {}", moment(lang, cluster.run.zero(), time)));
+                (x_of(time), format!("{flag} {}", moment(lang, cluster.run.zero(), time)));
             shapes.push(rounded(class, at(from, y), ((end - from).max(1.0), ROW - 4.0), 3.0));
             shapes.push(label(
                 "",
@@ -75,7 +75,7 @@ pub(super) fn draw(
 /// The times at which `observer` flagged the node `id` as PFAIL and as FAIL, or `None` if it does not suspect it.
 fn flag_times(cluster: &LiveCluster<'_>, observer: usize, id: NodeId) -> Option<[Option<Time>; 2]> {
     let (run, member) = (cluster.run, &cluster.members.0[observer]);
-    member.failing_peers.iter().find(|line| line.id == id)?;
+    member.failing_peers.iter().find(|peer_entry| peer_entry.id == id)?;
     let mut times = [None; 2];
     for &index in until(run.index().of(member.ix), run.log().len()).iter().rev().take(MAX_ENTRIES) {
         let entry = &run.log()[index];

@@ -79,13 +79,13 @@ fn steps(cluster: &LiveCluster, key: Option<&[u8]>, hashed: Option<&[u8]>) -> Ve
     let step = |name: &str, value: Option<String>, note: String| {
         [word(lang, name), value.unwrap_or_else(|| "?".into()), note]
     };
-    let sum = hashed.map(|key| checksum(hash_tag(key)).to_string());
+    let crc = hashed.map(|key| checksum(hash_tag(key)).to_string());
     let span = hashed.map(|key| cluster.service.of(Slot::of(key)));
     let owner = span.map(|it| it.owner.map_or_else(|| "–".into(), |ix| cluster.run.name_of(ix)));
     let range = span.map(|it| {
         text(lang, "requests-slots", &[("ranges", format!("{}–{}", it.first, it.last).into())])
     });
-    let modulo = format!("{} mod {}", sum.as_deref().unwrap_or("CRC16"), Slot::COUNT);
+    let modulo = format!("{} mod {}", crc.as_deref().unwrap_or("CRC16"), Slot::COUNT);
     let role = if cluster.part.hides(Detail::Roles) { "column-node" } else { "hash-step-master" };
     let tag = hashed.map(hash_tag).filter(|tag| Some(*tag) != hashed);
     let mut steps = vec![step("picture-key", key.map(argument), String::new())];
@@ -93,7 +93,7 @@ fn steps(cluster: &LiveCluster, key: Option<&[u8]>, hashed: Option<&[u8]>) -> Ve
         tag.map(|tag| step("hash-step-tag", Some(short(tag)), word(lang, "picture-tag-note"))),
     );
     steps.extend([
-        step("hash-step-checksum", sum, word(lang, "picture-checksum-note")),
+        step("hash-step-checksum", crc, word(lang, "picture-checksum-note")),
         step("hash-step-slot", hashed.map(|key| Slot::of(key).to_string()), modulo),
         step(role, owner, range.unwrap_or_default()),
     ]);
@@ -132,8 +132,8 @@ fn column(frame: Frame, steps: &[Step]) -> Vec<Target> {
 fn row(frame: Frame, steps: &[Step]) -> Vec<Target> {
     const GAP: f64 = 16.0;
     let (room, mut x) = (frame.width - MARGIN - 1.0 - 3.0 * GAP, MARGIN);
-    let card = |(step, share): (&Step, f64)| {
-        let (left, w, y) = (x, room * share, ROW / 2.0);
+    let card = |(step, width_fraction): (&Step, f64)| {
+        let (left, w, y) = (x, room * width_fraction, ROW / 2.0);
         x += w + GAP;
         let mut shapes = vec![
             rounded("card", at(left, 1.0), (w, ROW), 8.0),

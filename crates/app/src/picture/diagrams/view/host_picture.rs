@@ -75,19 +75,19 @@ impl Grid {
     /// The layout, and the width of a host with its gap. Labels are beside the nodes where both width and height allow it.
     fn layout(&self, frame: Frame) -> (HostLayout, f64) {
         let hosts = self.hosts.len().max(1);
-        let node = self.nodes.iter().map(|it| it.mark.width(DISC.0 + 6.0)).fold(0.0, f64::max);
-        let column = ((frame.width - MARGIN + GAP / 2.0) / hosts as f64).max(node + GAP + 4.0);
+        let node_width = self.nodes.iter().map(|it| it.mark.width(DISC.0 + 6.0)).fold(0.0, f64::max);
+        let column = ((frame.width - MARGIN + GAP / 2.0) / hosts as f64).max(node_width + GAP + 4.0);
         if self.has_role_rows {
-            let per_row = (((column - GAP) / (node + 2.0)) as usize).max(1);
+            let per_row = (((column - GAP) / (node_width + 2.0)) as usize).max(1);
             return (HostLayout { hosts, is_compact: true, per_row }, column);
         }
-        let beside = HostLayout { hosts, is_compact: false, per_row: 1 };
+        let beside_layout = HostLayout { hosts, is_compact: false, per_row: 1 };
         let cells: Vec<_> = self.nodes.iter().map(|it| (it.host, it.row)).collect();
-        let is_wide = !is_compact(column, 1) && 2.0 * node + 100.0 <= column;
-        if is_wide && beside.place(&cells).1 as f64 * (DISC.0 + LINE) <= frame.height - HEADER {
-            return (beside, column);
+        let is_wide = !is_compact(column, 1) && 2.0 * node_width + 100.0 <= column;
+        if is_wide && beside_layout.place(&cells).1 as f64 * (DISC.0 + LINE) <= frame.height - HEADER {
+            return (beside_layout, column);
         }
-        let label = |it: &GridNode| width(&it.detail, Typeface::Small).max(node);
+        let label = |it: &GridNode| width(&it.detail, Typeface::Small).max(node_width);
         let widest = self.nodes.iter().map(label).fold(0.0, f64::max);
         let per_row = ((column / (widest + GAP)) as usize).max(1);
         (HostLayout { hosts, is_compact: true, per_row }, column)
@@ -153,16 +153,16 @@ impl Grid {
         for &(host, left, width) in &columns {
             shapes.extend(host_frame(&self.hosts[host], at(left, top), (width, bottom - top)));
         }
-        let seats: Vec<NodePosition> =
+        let positions: Vec<NodePosition> =
             places.iter().map(|it| self.node_position(it, rows, sizes)).collect();
         for (index, node) in self.nodes.iter().enumerate() {
             let link =
-                |&(to, kind): &(usize, Link)| self.link(kind, [index, to], &seats, sizes.disc);
+                |&(to, kind): &(usize, Link)| self.link(kind, [index, to], &positions, sizes.disc);
             shapes.extend(node.link.iter().flat_map(link));
         }
         let target = |(index, node): (usize, &GridNode)| Target {
             drag: self.is_editable.then_some(index),
-            ..self.target(frame.lang, node, seats[index], sizes)
+            ..self.target(frame.lang, node, positions[index], sizes)
         };
         let drop_zones: Vec<_> =
             columns.iter().map(|&(host, left, _)| (left, left + column, host)).collect();
@@ -179,7 +179,7 @@ impl Grid {
     }
 
     /// Draws a node with its role, state and detail. If only one line fits, it shows the most important of them.
-    fn target(&self, lang: Lang, node: &GridNode, seat: NodePosition, sizes: Sizes) -> Target {
+    fn target(&self, lang: Lang, node: &GridNode, position: NodePosition, sizes: Sizes) -> Target {
         let (mut mark, disc) = (node.mark.clone(), sizes.disc);
         mark.note.clear();
         let short_role = match mark.role {
@@ -188,10 +188,10 @@ impl Grid {
             _ => String::new(),
         };
         let half = mark.width(disc) / 2.0;
-        let room = seat.label_width
-            - if matches!(seat.side, Side::Left | Side::Right) { half } else { 0.0 };
-        let copied = node.link.filter(|it| it.1 != Link::Meet);
-        let role = copied
+        let room = position.label_width
+            - if matches!(position.side, Side::Left | Side::Right) { half } else { 0.0 };
+        let replication = node.link.filter(|it| it.1 != Link::Meet);
+        let role = replication
             .map(|(to, _)| {
                 text(
                     lang,
@@ -201,20 +201,20 @@ impl Grid {
             })
             .filter(|it| width(it, Typeface::SmallBold) <= room)
             .unwrap_or(short_role);
-        let fact = &self.detail_text(node, room);
+        let detail = &self.detail_text(node, room);
         let tone = if mark.state.is_empty() { "sec" } else { "bad" };
-        let (mut target, Point { x, y }) = (mark.target(seat.center, disc), seat.center);
-        let mut lines = vec![("b", &role), (tone, fact)];
+        let (mut target, Point { x, y }) = (mark.target(position.center, disc), position.center);
+        let mut lines = vec![("b", &role), (tone, detail)];
         lines.retain(|it| !it.1.is_empty());
-        let beside = if lines.len() == 1 { y + 4.0 } else { y - 3.0 };
-        let (anchor, first) = match seat.side {
-            Side::Left => ("end", at(x - half - 8.0, beside)),
-            Side::Right => ("", at(x + half + 8.0, beside)),
+        let beside_y = if lines.len() == 1 { y + 4.0 } else { y - 3.0 };
+        let (anchor, first) = match position.side {
+            Side::Left => ("end", at(x - half - 8.0, beside_y)),
+            Side::Right => ("", at(x + half + 8.0, beside_y)),
             Side::Above | Side::Below => {
                 lines.drain(..lines.len().saturating_sub(sizes.lines));
                 let above = y - disc / 2.0 + 6.0 - LINE * lines.len() as f64;
                 let below = y + disc / 2.0 + LINE + 1.0;
-                ("mid halo", at(x, if seat.side == Side::Above { above } else { below }))
+                ("mid halo", at(x, if position.side == Side::Above { above } else { below }))
             }
         };
         for (nth, (class, text)) in lines.into_iter().enumerate() {
@@ -243,14 +243,14 @@ impl Grid {
 
     /// Draws a link between two nodes. It curves around any node or label in between, since a line through a node would
     /// look like chained replication.
-    fn link(&self, kind: Link, ends: [usize; 2], seats: &[NodePosition], disc: f64) -> Vec<Shape> {
-        let [from, to] = ends.map(|it| seats[it].center);
-        let is_between = |seat: &NodePosition| {
-            let it = seat.center;
+    fn link(&self, kind: Link, ends: [usize; 2], positions: &[NodePosition], disc: f64) -> Vec<Shape> {
+        let [from, to] = ends.map(|it| positions[it].center);
+        let is_between = |position: &NodePosition| {
+            let it = position.center;
             it != from && it != to && from.distance(it) + it.distance(to) < from.distance(to) + 4.0
         };
         let mut bend = at(from.x.midpoint(to.x), from.y.midpoint(to.y));
-        let (is_blocked, side) = (seats.iter().any(is_between), seats[ends[0]].side);
+        let (is_blocked, side) = (positions.iter().any(is_between), positions[ends[0]].side);
         if (from.x - to.x).abs() < 1.0 && (is_blocked || side == Side::Below && !self.has_role_rows)
         {
             let shift = self.nodes[ends[0]].mark.width(disc) + 2.0 * GAP;
@@ -271,6 +271,7 @@ impl Grid {
         }
     }
 
+    /// The frames of the zones. Each column is a host's index, its left edge and its width.
     fn zones(&self, columns: &[(usize, f64, f64)], bottom: f64) -> Vec<Shape> {
         let zone = |column: &(usize, f64, f64)| &self.hosts[column.0].zone;
         let groups = columns.chunk_by(|a, b| zone(a) == zone(b));
@@ -292,8 +293,8 @@ impl Grid {
         let dots_per_row = ((width - 2.0 * GAP) / DOT) as usize;
         let mut on_host: Vec<Vec<&NodeMark>> = vec![Vec::new(); self.hosts.len()];
         self.nodes.iter().for_each(|node| on_host[node.host].push(&node.mark));
-        let most = on_host.iter().map(Vec::len).max().unwrap_or(0);
-        let height = HEADER + 46.0 + DOT * most.div_ceil(dots_per_row) as f64;
+        let max_nodes = on_host.iter().map(Vec::len).max().unwrap_or(0);
+        let height = HEADER + 46.0 + DOT * max_nodes.div_ceil(dots_per_row) as f64;
         let mut diagram = Diagram::default();
         for (nth, index) in self.order().into_iter().enumerate() {
             let (host, marks) = (&self.hosts[index], &on_host[index]);
@@ -307,13 +308,13 @@ impl Grid {
             let roles = text(frame.lang, "hosts-roles", &args);
             let down = (0 < down)
                 .then(|| text(frame.lang, "hosts-unavailable", &[("count", down.into())]));
-            let more = format!("{} {}", host.zone, down.unwrap_or_default());
+            let zone_and_state = format!("{} {}", host.zone, down.unwrap_or_default());
             let mut shapes = host_frame(host, at(x, y), (width, height));
             shapes.push(label("", at(x + GAP, y + HEADER + 16.0), &roles));
             shapes.push(label(
                 "sec",
                 at(x + GAP, y + HEADER + 32.0),
-                fit(more.trim(), Typeface::Small, width - GAP),
+                fit(zone_and_state.trim(), Typeface::Small, width - GAP),
             ));
             for (nth, mark) in marks.iter().enumerate() {
                 let (column, row) = ((nth % dots_per_row) as f64, (nth / dots_per_row) as f64);
@@ -325,7 +326,7 @@ impl Grid {
                 diagram.shapes.extend(shapes);
                 continue;
             };
-            let aria_label = format!("{}: {roles} {more}", host.name);
+            let aria_label = format!("{}: {roles} {zone_and_state}", host.name);
             let is_pressed = marks.iter().any(|mark| mark.is_selected);
             diagram.targets.push(Target {
                 is_pressed,

@@ -22,7 +22,7 @@ pub(super) fn draw(
     assumed: Option<Vec<Host>>,
     preview: Option<Preview>,
 ) -> Diagram {
-    let (is_own, is_editable) = (assumed.is_none(), is_editable && assumed.is_none());
+    let (has_lab_hosts, is_editable) = (assumed.is_none(), is_editable && assumed.is_none());
     let (lang, hosts) = (cluster.frame.lang, assumed.unwrap_or_else(|| cluster.run.hosts()));
     let mut grid = grid(cluster, &hosts, is_editable);
     preview.iter().for_each(|preview| mark_failed(cluster, &mut grid, preview));
@@ -47,7 +47,7 @@ pub(super) fn draw(
     if grid.is_aggregated() || cluster.frame.is_text {
         diagram.menus.push(node_menu(lang, &grid));
     }
-    if let Some(node) = cluster.selected.filter(|_| is_own) {
+    if let Some(node) = cluster.selected.filter(|_| has_lab_hosts) {
         let host = grid.nodes[node].host;
         let is_on = hosts[host].servers.iter().any(|ix| cluster.run.world().is_up(*ix));
         let id = if is_on { "hosts-power-off" } else { "hosts-power-on" };
@@ -149,12 +149,12 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
             is_highlighted: false,
         }
     };
-    let cuts = BlockedLinks::of(cluster.run);
+    let blocked_links = BlockedLinks::of(cluster.run);
     let node = |index: usize| {
         let member = &cluster.members.0[index];
         let link = |master: usize| {
             let is_up =
-                member.is_link_up && !cuts.stops_replication(cluster.members, index, master);
+                member.is_link_up && !blocked_links.stops_replication(cluster.members, index, master);
             (master, if is_up { Link::Replicating } else { Link::Broken })
         };
         let (mut mark, link) = (cluster.mark(index), cluster.members.master_of(member).map(link));

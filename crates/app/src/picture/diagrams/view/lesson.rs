@@ -27,19 +27,19 @@ pub(crate) fn part(session: &Session) -> Option<&PartView> {
 
 /// The space for the lesson's diagram. The heights of the caption, the hops and the status line match the style sheets.
 fn frame(session: &Session, part: &PartView) -> Frame {
-    let plain = super::frame(session);
-    let (caption, row) = if plain.is_narrow() { (26.0, 48.0) } else { (56.0, 52.0) };
+    let base = super::frame(session);
+    let (caption, row) = if base.is_narrow() { (26.0, 48.0) } else { (56.0, 52.0) };
     let has_row = match session.stage_kind() {
         StageKind::Requests => !part.offers(Control::Prompt),
         kind => kind == StageKind::Beliefs,
     };
     let height = (session.page.stage_size.1 - caption - if has_row { row } else { 2.0 }).max(160.0);
-    let scale = (plain.width / MAX_UNSCALED_SIZE.0).min(height / MAX_UNSCALED_SIZE.1).max(1.0);
+    let scale = (base.width / MAX_UNSCALED_SIZE.0).min(height / MAX_UNSCALED_SIZE.1).max(1.0);
     Frame {
-        width: plain.width / scale,
+        width: base.width / scale,
         height: (height / scale).floor() - 1.0,
         is_lesson: true,
-        ..plain
+        ..base
     }
 }
 
@@ -47,17 +47,17 @@ fn frame(session: &Session, part: &PartView) -> Frame {
 pub(super) fn draw(session: &Session, run: &Run, members: &Members, part: &PartView) -> Diagram {
     let (frame, kind) = (frame(session, part), session.stage_kind());
     let cluster = LiveCluster::new(frame, session, run, members, part);
-    let named = || slot_labels::of_part(session, run, part);
+    let named_slots = || slot_labels::of_part(session, run, part);
     let mut diagram = match (kind, part.picture) {
         (StageKind::Ring, Some(LessonPicture::Hash)) => hash_steps::draw(session, &cluster),
         (StageKind::Ring, Some(LessonPicture::Create)) => {
             let steps = session.navigation.picture.create.as_ref();
-            super::builder::lesson::draw(frame, run, steps, part, &named(), &facts(&cluster))
+            super::builder::lesson::draw(frame, run, steps, part, &named_slots(), &facts(&cluster))
         }
         (StageKind::Ring, Some(LessonPicture::Memory)) => memory::draw(&cluster),
-        (StageKind::Ring, None) => ring_tables(&cluster, &named()),
+        (StageKind::Ring, None) => ring_tables(&cluster, &named_slots()),
         (StageKind::Hosts, _) => hosts_by_role(&cluster),
-        (StageKind::Slots, _) => slot_map(&cluster, &named()),
+        (StageKind::Slots, _) => slot_map(&cluster, &named_slots()),
         _ => of_cluster(session, &cluster),
     };
     if !matches!(kind, StageKind::Requests | StageKind::Beliefs) {
@@ -91,10 +91,10 @@ fn restrict(frame: Frame, part: &PartView, target: &mut Target) {
     }
 }
 
-fn ring_tables(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
+fn ring_tables(cluster: &LiveCluster, named_slots: &[NamedSlot]) -> Diagram {
     let mut tables = hosts_by_role(cluster).tables;
     if !cluster.part.hides(Detail::Slots) {
-        tables.extend(slot_map(cluster, named).tables);
+        tables.extend(slot_map(cluster, named_slots).tables);
     }
     Diagram {
         title: word(cluster.frame.lang, StageKind::Ring.label()),
@@ -114,8 +114,8 @@ fn hosts_by_role(cluster: &LiveCluster) -> Diagram {
             continue;
         }
         node.row = usize::from(!was_master);
-        let answer = cluster.run.world().local_slot_status(cluster.members.0[index].ix);
-        let is_refusing = matches!(answer, SlotStatus::Refused(_)) && !answer.is_read_only();
+        let status = cluster.run.world().local_slot_status(cluster.members.0[index].ix);
+        let is_refusing = matches!(status, SlotStatus::Refused(_)) && !status.is_read_only();
         let mark = &mut node.mark;
         if is_refusing && mark.role == "master" && mark.state.is_empty() {
             (mark.state, mark.note) = ("refusing", word(cluster.frame.lang, "picture-refuses"));
@@ -135,28 +135,28 @@ fn facts(cluster: &LiveCluster) -> Vec<[String; 2]> {
 }
 
 /// Draws the Slots view with labels on the named slots instead of a cursor.
-fn slot_map(cluster: &LiveCluster, named: &[NamedSlot]) -> Diagram {
+fn slot_map(cluster: &LiveCluster, named_slots: &[NamedSlot]) -> Diagram {
     let (frame, mut map) = (cluster.frame, slots::map(cluster, None));
     map.has_no_cursor = true;
     let mut diagram = map.draw(frame);
     let Some(grid) = diagram.slot_grid.take() else {
-        diagram.tables.extend(slot_labels::table(frame, named));
+        diagram.tables.extend(slot_labels::table(frame, named_slots));
         return diagram;
     };
     let side = grid.cell * f64::from(SLOTS_PER_ROW);
     let mut layout = LabelLayout::new(grid.origin.x + side + MARGIN, diagram.size.1);
-    for it in named {
-        let [column, row] = [it.slot.number() % SLOTS_PER_ROW, it.slot.number() / SLOTS_PER_ROW];
+    for named_slot in named_slots {
+        let [column, row] = [named_slot.slot.number() % SLOTS_PER_ROW, named_slot.slot.number() / SLOTS_PER_ROW];
         let [x, y] = [column, row].map(|index| grid.cell * (f64::from(index) + 0.5));
         let center = at(grid.origin.x + x, grid.origin.y + y);
         let mut shapes = vec![pill("cursor", center, 12.0, 12.0)];
-        let spots = [8.0, 24.0].map(|gap| around(center, gap, grid.origin)).concat();
-        if let Some(label) = layout.place(&it.label_text(frame.lang, true), &spots) {
+        let candidates = [8.0, 24.0].map(|gap| around(center, gap, grid.origin)).concat();
+        if let Some(label) = layout.place(&named_slot.label_text(frame.lang, true), &candidates) {
             let area = label.area.expanded(3.0);
             shapes.push(rounded("card", at(area.x, area.y), (area.width, area.height), 6.0));
             shapes.extend(label_shapes(&label));
         }
-        diagram.targets.push(described(it.aria_label(frame.lang), shapes));
+        diagram.targets.push(described(named_slot.aria_label(frame.lang), shapes));
     }
     diagram
 }

@@ -51,20 +51,20 @@ impl<'a> LiveCluster<'a> {
         members: &'a Members<'a>,
         part: &'a PartView,
     ) -> LiveCluster<'a> {
-        let service = run.world().availability();
-        let own = slot_owners::shard_numbers(run, members, &service);
+        let availability = run.world().availability();
+        let shard_of_node = slot_owners::shard_numbers(run, members, &availability);
         // A replica that is down stays with the master that it had last.
         let shard = |(node, member): (usize, &Member)| {
             let master = members.master_of(member);
             let is_hidden = master.is_some() && part.hides(Detail::Replication);
-            master.and_then(|master| own[master]).or(own[node]).filter(|_| !is_hidden)
+            master.and_then(|master| shard_of_node[master]).or(shard_of_node[node]).filter(|_| !is_hidden)
         };
         LiveCluster {
             frame,
             run,
             members,
             shards: members.0.iter().enumerate().map(shard).collect(),
-            spans: slot_owners::slot_ranges(members, &service),
+            spans: slot_owners::slot_ranges(members, &availability),
             selected: members
                 .0
                 .iter()
@@ -78,7 +78,7 @@ impl<'a> LiveCluster<'a> {
                 .is_none()
                 .then(|| run.key_census())
                 .filter(|it| 0 < it.total().total()),
-            service,
+            service: availability,
         }
     }
 
@@ -122,8 +122,8 @@ impl<'a> LiveCluster<'a> {
         let (lang, member) = (self.frame.lang, &self.members.0[node]);
         let is_cut_off = self.service.cut_off.contains(&member.ix);
         let role = match self.members.current_entry(member) {
-            Some(line) if line.flags.has(Flags::REPLICA) => "replica",
-            Some(line) if !line.slots.is_empty() => "master",
+            Some(entry) if entry.flags.has(Flags::REPLICA) => "replica",
+            Some(entry) if !entry.slots.is_empty() => "master",
             _ => "none",
         };
         let observers = Observers { members: self.members, service: &self.service };

@@ -33,12 +33,12 @@ pub(super) struct MigrationRow {
     pub(super) sentence: String,
 }
 
-/// The last `most` rows, in order of time.
-pub(super) fn rows(lang: Lang, run: &Run, most: usize) -> Vec<MigrationRow> {
+/// The last `max_count` rows, in order of time.
+pub(super) fn rows(lang: Lang, run: &Run, max_count: usize) -> Vec<MigrationRow> {
     let mut rows: Vec<MigrationRow> =
         atomic_migrations::all(run).iter().flat_map(|it| of_migration(lang, run, it)).collect();
     rows.arrange_by(|row| row.at);
-    rows.split_off(rows.len().saturating_sub(most))
+    rows.split_off(rows.len().saturating_sub(max_count))
 }
 
 /// Builds the rows of one migration. A message appears at its arrival time, or at its send time if the receiver has
@@ -47,14 +47,14 @@ fn of_migration(lang: Lang, run: &Run, migration: &AtomicMigration<'_>) -> Vec<M
     let &AtomicMigration { source, target, export, import, .. } = migration;
     let args = [("source", run.name_of(source).into()), ("target", run.name_of(target).into())];
     let mut rows = Vec::new();
-    for (job, other, own, peer) in
+    for (job, peer_job, node, peer) in
         [(export, import, source, target), (import, export, target, source)]
     {
         let messages = job.iter().flat_map(|job| &job.messages);
         for message in messages.filter(|it| {
-            EXPLAINED_MESSAGES.contains(&&*it.name) && (!it.is_sent || other.is_none())
+            EXPLAINED_MESSAGES.contains(&&*it.name) && (!it.is_sent || peer_job.is_none())
         }) {
-            let (from, to) = if message.is_sent { (own, peer) } else { (peer, own) };
+            let (from, to) = if message.is_sent { (node, peer) } else { (peer, node) };
             let sentence = text(
                 lang,
                 &["atomic-message", &message.name.to_ascii_lowercase()].join("."),

@@ -63,8 +63,8 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<Diagram> {
             (is_wanted || part.picture.is_some()).then(|| lesson::draw(session, run, members, part))
         }
         None => is_wanted.then(|| {
-            let all = PartView::default();
-            let part = lesson::part(session).filter(|_| is_bar(session)).unwrap_or(&all);
+            let default_part = PartView::default();
+            let part = lesson::part(session).filter(|_| is_bar(session)).unwrap_or(&default_part);
             of_cluster(session, &LiveCluster::new(frame(session), session, run, members, part))
         }),
     }

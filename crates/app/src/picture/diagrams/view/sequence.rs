@@ -74,10 +74,10 @@ struct Lanes<'a> {
 
 pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diagram {
     let (frame, run) = (cluster.frame, cluster.run);
-    let (rows, is_cut) = events::rows(run, MAX_DETAILED_NODES < cluster.len());
-    let chosen = rows.iter().find(|row| Some(row[0].id) == selected);
+    let (rows, is_truncated) = events::rows(run, MAX_DETAILED_NODES < cluster.len());
+    let selected_row = rows.iter().find(|row| Some(row[0].id) == selected);
     let mut migrations = migration_rows::rows(frame.lang, run, events::MAX_ROWS);
-    migrations.retain(|row| !is_cut || rows.first().is_none_or(|first| first[0].at <= row.at));
+    migrations.retain(|row| !is_truncated || rows.first().is_none_or(|first| first[0].at <= row.at));
     let mut items: Vec<Item<'_>> =
         rows.iter().map(Item::Events).chain(migrations.iter().map(Item::Migration)).collect();
     items.arrange_by(|item| (item.at(), item.order()));
@@ -102,14 +102,14 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
             ..Diagram::default()
         }
     } else {
-        Lanes::new(cluster, &rows, &migrations).picture(&items, &rows, chosen)
+        Lanes::new(cluster, &rows, &migrations).picture(&items, &rows, selected_row)
     };
-    let status = match chosen {
+    let status = match selected_row {
         Some(row) => {
             text(frame.lang, "sequence-selected", &[("event", sentence(cluster, row).into())])
         }
         None if items.is_empty() => word(frame.lang, "sequence-empty"),
-        None if is_cut => text(frame.lang, "sequence-hint-cut", &[("count", rows.len().into())]),
+        None if is_truncated => text(frame.lang, "sequence-hint-cut", &[("count", rows.len().into())]),
         None => word(frame.lang, "sequence-hint"),
     };
     let seek = |row: &Row<'_>| {
@@ -121,7 +121,7 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
     Diagram {
         title: word(frame.lang, "sequence-title"),
         status,
-        buttons: chosen.map(seek).into_iter().collect(),
+        buttons: selected_row.map(seek).into_iter().collect(),
         ..diagram
     }
 }
@@ -183,7 +183,7 @@ fn key_nodes(
     rows: &[Row<'_>],
     migrations: &[MigrationRow],
 ) -> Vec<usize> {
-    let about = |row: &Row<'_>| match row[0].server_event().and_then(events::subject) {
+    let subject_of = |row: &Row<'_>| match row[0].server_event().and_then(events::subject) {
         Some(id) => cluster.members.index_of(id),
         None => cluster.index(node_of(row[0])?),
     };
@@ -193,7 +193,7 @@ fn key_nodes(
         .selected
         .into_iter()
         .chain(migrating)
-        .chain(rows.iter().rev().filter_map(about))
+        .chain(rows.iter().rev().filter_map(subject_of))
         .chain([0])
     {
         if nodes.len() < MAX_NAMED_LANES && !nodes.contains(&node) {
@@ -217,12 +217,12 @@ impl<'a> Lanes<'a> {
             (0..cluster.len()).collect()
         };
         let count = (nodes.len() + usize::from(is_large)) as f64;
-        let least =
+        let min_step =
             nodes.iter().map(|node| cluster.mark(*node).width(DISC) + 6.0).fold(0.0, f64::max);
-        let free = cluster.frame.width - TIME_COLUMN_WIDTH;
-        let beside = (free - MIN_SENTENCE_WIDTH) / count;
+        let free_width = cluster.frame.width - TIME_COLUMN_WIDTH;
+        let step_beside_text = (free_width - MIN_SENTENCE_WIDTH) / count;
         let step =
-            if least + 16.0 <= beside { beside.min(88.0) } else { (free / count).max(least) };
+            if min_step + 16.0 <= step_beside_text { step_beside_text.min(88.0) } else { (free_width / count).max(min_step) };
         let right = TIME_COLUMN_WIDTH + step * count;
         Lanes { cluster, nodes, step, right, width: right.max(cluster.frame.width) }
     }
@@ -237,13 +237,13 @@ impl<'a> Lanes<'a> {
     }
 
     fn x(&self, ix: ContainerIx) -> f64 {
-        let is_it = |node: &usize| self.cluster.members.0[*node].ix == ix;
-        self.lane_x(self.nodes.iter().position(is_it).unwrap_or(self.nodes.len()))
+        let is_this_node = |node: &usize| self.cluster.members.0[*node].ix == ix;
+        self.lane_x(self.nodes.iter().position(is_this_node).unwrap_or(self.nodes.len()))
     }
 
-    fn picture(&self, items: &[Item<'_>], rows: &[Row<'_>], chosen: Option<&Row<'_>>) -> Diagram {
+    fn picture(&self, items: &[Item<'_>], rows: &[Row<'_>], selected_row: Option<&Row<'_>>) -> Diagram {
         let lang = self.cluster.frame.lang;
-        let causes = chosen.map(|row| events::causes(self.cluster.run, row[0], rows));
+        let causes = selected_row.map(|row| events::causes(self.cluster.run, row[0], rows));
         let height = if self.has_sentence_beside() { 32.0 } else { 46.0 };
         let (mut y, mut shapes, mut targets) = (HEADER, Vec::new(), Vec::new());
         let mut before = None;
@@ -260,7 +260,7 @@ impl<'a> Lanes<'a> {
                 Item::Events(row) => {
                     let is_cause =
                         causes.as_ref().map(|ids| row.iter().any(|entry| ids.contains(&entry.id)));
-                    let is_pressed = chosen.is_some_and(|chosen| chosen[0].id == row[0].id);
+                    let is_pressed = selected_row.is_some_and(|selected_row| selected_row[0].id == row[0].id);
                     self.row((row, before.replace(row)), (y, height), is_cause, is_pressed)
                 }
                 Item::Migration(row) => self.migration_row(row, y, height),
@@ -310,14 +310,14 @@ impl<'a> Lanes<'a> {
         (lines, vec![label("mid b", at(self.lane_x(marks.len()), HEADER / 2.0 + 4.0), description)])
     }
 
-    fn fold(&self, top: f64, says: String) -> [Shape; 2] {
+    fn fold(&self, top: f64, caption: String) -> [Shape; 2] {
         let frame = rounded(
             "fold",
             at(TIME_COLUMN_WIDTH, top + 3.0),
             (self.right - TIME_COLUMN_WIDTH, FOLD - 6.0),
             6.0,
         );
-        [frame, label("sec", at(TIME_COLUMN_WIDTH + 8.0, top + 17.0), says)]
+        [frame, label("sec", at(TIME_COLUMN_WIDTH + 8.0, top + 17.0), caption)]
     }
 
     /// Draws one row of events. `is_cause` is `None` while no event is selected. A packet already shown in the previous
@@ -344,7 +344,7 @@ impl<'a> Lanes<'a> {
             rounded("hit", at(4.0, top), (self.width - 6.0, height), 4.0),
             label("mono mut end", at(TIME_COLUMN_WIDTH - 2.0, y + 4.0), &time),
         ];
-        let mut drawn = Vec::new();
+        let mut drawn_arrows = Vec::new();
         for entry in row {
             let Some(to) =
                 node_of(entry).filter(|ix| cluster.index(*ix).is_some()).map(|ix| self.x(ix))
@@ -355,15 +355,15 @@ impl<'a> Lanes<'a> {
                 before.is_none_or(|before| before.iter().all(|it| it.cause != entry.cause));
             let from =
                 message(entry).map(|(_, from)| self.x(from)).filter(|from| is_new && *from != to);
-            if !drawn.contains(&(from, to)) {
-                drawn.push((from, to));
+            if !drawn_arrows.contains(&(from, to)) {
+                drawn_arrows.push((from, to));
                 shapes.extend(
                     from.map(|from| arrow(class, at(from, y), at(to, y).step_to(at(from, y), 5.0))),
                 );
                 shapes.push(pill("event", at(to, y), 9.0, 9.0));
             }
         }
-        match (message(row[0]), drawn.first()) {
+        match (message(row[0]), drawn_arrows.first()) {
             (Some((kind, _)), Some(&(Some(from), to))) => {
                 shapes.push(label("mono mid halo", at((from + to) / 2.0, y - 6.0), name(kind)))
             }
@@ -417,7 +417,7 @@ impl<'a> Lanes<'a> {
 
     /// Draws the messages, other than pings and pongs, that have been sent but have not arrived.
     fn in_flight(&self, now: f64) -> Vec<Shape> {
-        let mut drawn = Vec::new();
+        let mut flights = Vec::new();
         for (note, _) in self.cluster.run.world().packets() {
             let (PacketKind::Bus(kind), Place::Container(from), Place::Container(to)) =
                 (note.kind, note.from, note.to)
@@ -427,12 +427,12 @@ impl<'a> Lanes<'a> {
             let flight = (kind, self.x(from), self.x(to));
             if !matches!(kind, MessageKind::Ping | MessageKind::Pong)
                 && flight.1 != flight.2
-                && !drawn.contains(&flight)
+                && !flights.contains(&flight)
             {
-                drawn.push(flight);
+                flights.push(flight);
             }
         }
-        let mut names: Vec<&str> = drawn.iter().map(|(kind, ..)| name(*kind)).collect();
+        let mut names: Vec<&str> = flights.iter().map(|(kind, ..)| name(*kind)).collect();
         names.arrange(Ord::cmp);
         names.dedup();
         let description = text(
@@ -440,7 +440,7 @@ impl<'a> Lanes<'a> {
             "sequence-in-flight",
             &[("messages", names.join(", ").into())],
         );
-        let arrows = drawn
+        let arrows = flights
             .iter()
             .map(|&(_, from, to)| arrow("message dashed", at(from, now), at(to, now + 30.0)));
         arrows

@@ -107,12 +107,12 @@ impl SlotMap {
         let side = cell * ROW as f64;
         let left = ((frame.width - side - legend_width) / 2.0).max(MARGIN).floor();
         let grid = SlotGrid { origin: at(left, 4.0), cell, selected: self.selected };
-        let most = self.counts.iter().copied().max().unwrap_or(0);
+        let max_count = self.counts.iter().copied().max().unwrap_or(0);
         let mut shapes = Vec::new();
         for range in &self.ranges {
             let area = area(&grid, range.slots());
             shapes.push(Shape::Path(format!("tint {}", range.hue), area.clone()));
-            shapes.extend(self.shades(&grid, range, most));
+            shapes.extend(self.shades(&grid, range, max_count));
             shapes.extend((!range.is_served).then(|| Shape::Path("hatched".into(), area)));
         }
         shapes.extend(self.ranges.iter().flat_map(|range| owner_label(frame, &grid, range)));
@@ -128,7 +128,7 @@ impl SlotMap {
             shapes.push(pill("cursor", center(self.selected), cell + 10.0, cell + 10.0));
         }
         if has_legend {
-            shapes.extend(legend(frame, left + side + MARGIN, most));
+            shapes.extend(legend(frame, left + side + MARGIN, max_count));
         }
         Diagram {
             size: (left + side + legend_width, side.max(132.0) + 8.0),
@@ -139,15 +139,15 @@ impl SlotMap {
     }
 
     /// One path for each shade, with neighbouring cells joined.
-    fn shades(&self, grid: &SlotGrid, range: &SlotRange, most: usize) -> Vec<Shape> {
+    fn shades(&self, grid: &SlotGrid, range: &SlotRange, max_count: usize) -> Vec<Shape> {
         let mut paths = SHADES.map(|_| String::new());
         let mut first = range.slots().start;
         let counts = self.counts.get(range.slots()).unwrap_or_default();
-        for run in counts.chunk_by(|a, b| shade(*a, most) == shade(*b, most)) {
-            if let Some(shade) = shade(run[0], most) {
-                paths[shade] += &area(grid, first..first + run.len());
+        for same_shade in counts.chunk_by(|a, b| shade(*a, max_count) == shade(*b, max_count)) {
+            if let Some(shade) = shade(same_shade[0], max_count) {
+                paths[shade] += &area(grid, first..first + same_shade.len());
             }
-            first += run.len();
+            first += same_shade.len();
         }
         let used = SHADES.into_iter().zip(paths).filter(|(_, path)| !path.is_empty());
         used.map(|(shade, path)| Shape::Path(format!("solid {shade} {}", range.hue), path))
@@ -156,8 +156,8 @@ impl SlotMap {
 }
 
 /// The index in `SHADES` for a slot with `count` keys, or `None` if it is empty. The fullest slots are darkest.
-fn shade(count: usize, most: usize) -> Option<usize> {
-    (0 < count).then(|| (count * SHADES.len()).div_ceil(most) - 1)
+fn shade(count: usize, max_count: usize) -> Option<usize> {
+    (0 < count).then(|| (count * SHADES.len()).div_ceil(max_count) - 1)
 }
 
 /// The path that covers a slot range, made of up to three rectangles: the end of a row, whole rows, and the start of a
@@ -199,18 +199,18 @@ fn owner_label(frame: Frame, grid: &SlotGrid, range: &SlotRange) -> Vec<Shape> {
     ]
 }
 
-fn legend(frame: Frame, x: f64, most: usize) -> Vec<Shape> {
+fn legend(frame: Frame, x: f64, max_count: usize) -> Vec<Shape> {
     let keys = |shade: usize| {
-        let (low, high) = (most * shade / SHADES.len() + 1, most * (shade + 1) / SHADES.len());
+        let (low, high) = (max_count * shade / SHADES.len() + 1, max_count * (shade + 1) / SHADES.len());
         let range = if low < high { format!("{low}–{high}") } else { low.to_string() };
         let description =
             text(frame.lang, "slots-keys", &[("range", range.into()), ("count", high.into())]);
         (low <= high).then(|| (format!("solid sh-none {}", SHADES[shade]), description))
     };
-    let named = |class: &str, id: &str| (class.to_owned(), word(frame.lang, id));
-    let mut entries = vec![named("tint sh-none", "slots-no-keys")];
+    let legend_entry = |class: &str, id: &str| (class.to_owned(), word(frame.lang, id));
+    let mut entries = vec![legend_entry("tint sh-none", "slots-no-keys")];
     entries.extend((0..SHADES.len()).filter_map(keys));
-    entries.extend([named("hatched", "slots-not-served"), named("open-slot", "slots-open")]);
+    entries.extend([legend_entry("hatched", "slots-not-served"), legend_entry("open-slot", "slots-open")]);
     let entry = |(nth, (class, description)): (usize, (String, String))| {
         let y = 6.0 + 22.0 * nth as f64;
         [

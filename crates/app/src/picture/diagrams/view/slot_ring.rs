@@ -55,18 +55,18 @@ impl SlotRing<'_> {
         masters()
             .for_each(|(mark, center)| layout.reserve_disc(center, mark.width(disc) / 2.0 + 2.0));
         let (mut shapes, mut targets) = (self.arcs(&ring), Vec::new());
-        for named in self.named {
-            let (path, placed) = named.place(frame.lang, &ring, &mut layout);
+        for named_slot in self.named {
+            let (path, placed) = named_slot.place(frame.lang, &ring, &mut layout);
             let class =
-                if Some(named.slot) == self.followed { "pointer followed" } else { "pointer" };
+                if Some(named_slot.slot) == self.followed { "pointer followed" } else { "pointer" };
             let mut shapes = vec![Shape::Path(class.into(), path)];
             shapes.extend(placed.iter().flat_map(label_shapes));
-            targets.push(described(named.aria_label(frame.lang), shapes));
+            targets.push(described(named_slot.aria_label(frame.lang), shapes));
         }
         for (mark, center) in masters() {
-            let spots = around(center, mark.width(disc) / 2.0 + 3.0, ring.center);
+            let candidates = around(center, mark.width(disc) / 2.0 + 3.0, ring.center);
             let placed =
-                self.label_text(frame, mark).and_then(|words| layout.place(&words, &spots));
+                self.label_text(frame, mark).and_then(|text_lines| layout.place(&text_lines, &candidates));
             shapes.extend(placed.iter().flat_map(label_shapes));
             targets.push(Target { node: Some(mark.name.clone()), ..mark.target(center, disc) });
         }
@@ -74,8 +74,8 @@ impl SlotRing<'_> {
         if self.ranges.iter().all(|range| range.owner.is_none()) {
             lines.push(LabelLine::new(word(frame.lang, "hash-unassigned"), Typeface::Small, "sec"));
         }
-        let spot = LabelPosition { at: ring.center, anchor: Anchor::Middle, anchor_y: 0.5 };
-        let title = layout.place(&LabelText::new(lines).without_overlap(), &[spot]);
+        let center_position = LabelPosition { at: ring.center, anchor: Anchor::Middle, anchor_y: 0.5 };
+        let title = layout.place(&LabelText::new(lines).without_overlap(), &[center_position]);
         shapes.extend(title.iter().flat_map(label_shapes));
         Diagram { size: (frame.width, frame.height), shapes, targets, ..Diagram::default() }
     }
@@ -87,8 +87,8 @@ impl SlotRing<'_> {
     fn angle(&self, master: usize) -> f64 {
         let largest =
             self.ranges_of(&self.masters[master]).into_iter().max_by_key(|it| it.last - it.first);
-        let even = 360.0 * (master as f64 + 0.5) / self.masters.len() as f64;
-        largest.map_or(even, |it| (angle_of(it.first) + angle_of(it.last + 1)) / 2.0)
+        let even_angle = 360.0 * (master as f64 + 0.5) / self.masters.len() as f64;
+        largest.map_or(even_angle, |it| (angle_of(it.first) + angle_of(it.last + 1)) / 2.0)
     }
 
     fn arcs(&self, ring: &Ring) -> Vec<Shape> {
@@ -125,8 +125,8 @@ impl SlotRing<'_> {
             let count = text(frame.lang, "slots-count", &[("count", count.into())]);
             lines.push(LabelLine::new(count, Typeface::SmallBold, ""));
         }
-        let words = (!ranges.is_empty()).then(|| LabelText::new(lines))?;
+        let range_label = (!ranges.is_empty()).then(|| LabelText::new(lines))?;
         // When keys are labelled too, a range label that has no free space is omitted instead of overlapping the ring.
-        Some(if self.named.is_empty() { words } else { words.without_overlap() })
+        Some(if self.named.is_empty() { range_label } else { range_label.without_overlap() })
     }
 }

@@ -12,11 +12,11 @@ use slotlab_ui_protocol::view::diagram::Diagram;
 /// The maximum number of keys of the selected slot that get a button.
 const MAX_NAMED_KEYS: usize = 2;
 
-/// Draws the view. If `listed` is given, these per-slot counts of a key list are shown instead of the stored keys.
-pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[usize]>) -> Diagram {
-    let map = SlotMap { selected: selected.number(), ..map(cluster, listed) };
+/// Draws the view. If `list_counts` is given, these per-slot counts of a key list are shown instead of the stored keys.
+pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, list_counts: Option<&[usize]>) -> Diagram {
+    let map = SlotMap { selected: selected.number(), ..map(cluster, list_counts) };
     let mut diagram = map.draw(cluster.frame);
-    if listed.is_some() {
+    if list_counts.is_some() {
         return Diagram { title: text(cluster.frame.lang, "slots-title-list", &[]), ..diagram };
     }
     diagram.tables.extend(cluster.key_table());
@@ -30,8 +30,8 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, listed: Option<&[u
     Diagram { buttons: buttons.collect(), ..diagram }
 }
 
-pub(super) fn map(cluster: &LiveCluster<'_>, listed: Option<&[usize]>) -> SlotMap {
-    let counts = listed.map_or_else(|| stored_keys(cluster), <[usize]>::to_vec);
+pub(super) fn map(cluster: &LiveCluster<'_>, list_counts: Option<&[usize]>) -> SlotMap {
+    let counts = list_counts.map_or_else(|| stored_keys(cluster), <[usize]>::to_vec);
     SlotMap { ranges: cluster.ranges(), counts, open: open_slots(cluster), ..SlotMap::default() }
 }
 

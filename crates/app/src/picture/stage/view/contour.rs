@@ -26,55 +26,55 @@ pub(crate) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec
     let Grid { size, margin, cell_size } = grid;
     let count = |size: f64| ((size + 2.0 * margin) / cell_size).ceil() as i32;
     let (columns, rows) = (count(size.0), count(size.1));
-    let place = |nth: i32| f64::from(nth) * cell_size - margin;
-    let corner = |x: i32, y: i32| Point { x: place(x), y: place(y) };
-    let mut known: BTreeMap<(i32, i32), Option<f64>> = BTreeMap::new();
+    let coordinate = |nth: i32| f64::from(nth) * cell_size - margin;
+    let corner = |x: i32, y: i32| Point { x: coordinate(x), y: coordinate(y) };
+    let mut samples: BTreeMap<(i32, i32), Option<f64>> = BTreeMap::new();
     for y in 0..=rows {
         for x in 0..=columns {
-            known.insert((x, y), field(corner(x, y)));
+            samples.insert((x, y), field(corner(x, y)));
         }
     }
-    let at = |x: i32, y: i32| known.get(&(x, y)).copied().flatten();
+    let at = |x: i32, y: i32| samples.get(&(x, y)).copied().flatten();
     // Where the line crosses an edge.
-    let cross = |edge: Edge| -> Option<Point> {
-        let (x, y, right) = edge;
-        let end = if right { (x + 1, y) } else { (x, y + 1) };
+    let crossing = |edge: Edge| -> Option<Point> {
+        let (x, y, is_horizontal) = edge;
+        let end = if is_horizontal { (x + 1, y) } else { (x, y + 1) };
         let (a, b) = (at(x, y)?, at(end.0, end.1)?);
         ((a < 0.0) != (b < 0.0)).then(|| corner(x, y).lerp(corner(end.0, end.1), a / (a - b)))
     };
-    let mut next: BTreeMap<Edge, Vec<Edge>> = BTreeMap::new();
+    let mut neighbours: BTreeMap<Edge, Vec<Edge>> = BTreeMap::new();
     for y in 0..rows {
         for x in 0..columns {
             let around = [(x, y, true), (x + 1, y, false), (x, y + 1, true), (x, y, false)];
             let crossed: Vec<Edge> =
-                around.into_iter().filter(|edge| cross(*edge).is_some()).collect();
+                around.into_iter().filter(|edge| crossing(*edge).is_some()).collect();
             for pair in crossed.as_chunks::<2>().0 {
-                next.entry(pair[0]).or_default().push(pair[1]);
-                next.entry(pair[1]).or_default().push(pair[0]);
+                neighbours.entry(pair[0]).or_default().push(pair[1]);
+                neighbours.entry(pair[1]).or_default().push(pair[0]);
             }
         }
     }
-    let walk = |edges: Vec<Edge>| edges.into_iter().filter_map(&cross).collect();
-    trace(next).into_iter().map(walk).collect()
+    let to_points = |edges: Vec<Edge>| edges.into_iter().filter_map(&crossing).collect();
+    trace(neighbours).into_iter().map(to_points).collect()
 }
 
 /// The edges in the order in which lines go through them: first lines with ends, then loops.
-fn trace(mut next: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
+fn trace(mut neighbours: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
     let mut lines = Vec::new();
-    for ends in [true, false] {
+    for only_open_lines in [true, false] {
         while let Some(start) =
-            next.iter().find(|(_, to)| !ends || to.len() == 1).map(|(edge, _)| *edge)
+            neighbours.iter().find(|(_, to)| !only_open_lines || to.len() == 1).map(|(edge, _)| *edge)
         {
             let mut line = vec![start];
-            let mut here = start;
-            while let Some(to) = next.get_mut(&here).and_then(Vec::pop) {
-                if let Some(back) = next.get_mut(&to) {
-                    back.retain(|edge| *edge != here);
+            let mut current = start;
+            while let Some(to) = neighbours.get_mut(&current).and_then(Vec::pop) {
+                if let Some(back) = neighbours.get_mut(&to) {
+                    back.retain(|edge| *edge != current);
                 }
                 line.push(to);
-                here = to;
+                current = to;
             }
-            next.retain(|_, to| !to.is_empty());
+            neighbours.retain(|_, to| !to.is_empty());
             lines.push(line);
         }
     }
@@ -84,13 +84,13 @@ fn trace(mut next: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
 /// An SVG path through the points with rounded corners. It is closed if the first and last points are equal.
 pub(crate) fn smooth(points: &[Point]) -> String {
     let [first, second, .., last] = points else { return String::new() };
-    let closes = first == last;
-    let begin = if closes { first.lerp(*second, 0.5) } else { *first };
+    let is_closed = first == last;
+    let begin = if is_closed { first.lerp(*second, 0.5) } else { *first };
     let mut path = format!("M{}", begin.svg());
     for pair in points[1..].windows(2) {
         let _ = write!(path, "Q{} {}", pair[0].svg(), pair[0].lerp(pair[1], 0.5).svg());
     }
-    let _ = if closes {
+    let _ = if is_closed {
         write!(path, "Q{} {}Z", last.svg(), begin.svg())
     } else {
         write!(path, "L{}", last.svg())
@@ -102,8 +102,8 @@ pub(crate) fn smooth(points: &[Point]) -> String {
 pub(crate) fn smooth_points(points: &[Point], times: usize) -> Vec<Point> {
     let mut points = points.to_vec();
     // Wrap a closed line around, so that no corner remains where its ends meet.
-    let closes = points.first() == points.last() && 2 * times + 1 < points.len();
-    if closes {
+    let is_closed = points.first() == points.last() && 2 * times + 1 < points.len();
+    if is_closed {
         points.extend_from_within(1..=2 * times);
     }
     for _ in 0..times {
@@ -112,7 +112,7 @@ pub(crate) fn smooth_points(points: &[Point], times: usize) -> Vec<Point> {
             points[nth + 1] = three[1].lerp(three[0].lerp(three[2], 0.5), 0.5);
         }
     }
-    if closes { points[times..points.len() - times].to_vec() } else { points }
+    if is_closed { points[times..points.len() - times].to_vec() } else { points }
 }
 
 #[cfg(test)]

@@ -29,10 +29,10 @@ pub(crate) fn draw(
         return (stage, LabelLayout::default(), DataView::default());
     };
     let current = session.current_client(run);
-    let service = service_on_ring(run, &current);
-    let shards = slot_owners::shard_numbers(run, members, &service);
+    let availability = service_on_ring(run, &current);
+    let shards = slot_owners::shard_numbers(run, members, &availability);
     let roles =
-        &lesson_ring::roles(session, members, current_roles::of(run, members, &service, &shards));
+        &lesson_ring::roles(session, members, current_roles::of(run, members, &availability, &shards));
     // A figure needs the upper corners for the masters' labels, unless a pin's label needs the sides.
     let mut layout = if session.embed.figure.is_some() && session.controls.pins.selected().is_none()
     {
@@ -58,7 +58,7 @@ pub(crate) fn draw(
         roles,
         layout: &layout,
         shards: &shards,
-        service: &service,
+        service: &availability,
         blocked_links: &BlockedLinks::of(run),
         size,
         selected: session.controls.selected,
@@ -80,12 +80,12 @@ pub(crate) fn draw(
 /// The owners and their answers. For a client behind a partition the outline shows whom it reaches, so the arcs show
 /// only whether their masters serve.
 fn service_on_ring(run: &Run, client: &CurrentClient) -> SlotAvailability {
-    let mut service = run.world().availability();
+    let mut availability = run.world().availability();
     if !client.is_behind_partition() {
-        return service;
+        return availability;
     }
-    for span in &mut service.spans {
+    for span in &mut availability.spans {
         span.status = span.owner.map_or(span.status, |it| run.world().local_slot_status(it));
     }
-    SlotAvailability::new(service.spans, service.cut_off)
+    SlotAvailability::new(availability.spans, availability.cut_off)
 }

@@ -10,11 +10,11 @@ use slotlab_engine::sim::SlotAvailability;
 pub(crate) fn of(
     run: &Run,
     members: &Members,
-    service: &SlotAvailability,
+    availability: &SlotAvailability,
     shards: &[Option<usize>],
 ) -> Vec<FutureRole> {
     let forecast = &run.shown_placement().roles()[..members.0.len()];
-    let spans = slot_owners::slot_ranges(members, service);
+    let spans = slot_owners::slot_ranges(members, availability);
     if !run.shown_placement().are_settled() || spans.iter().any(|span| span.owner.is_none()) {
         return forecast.to_vec();
     }
@@ -26,7 +26,7 @@ pub(crate) fn of(
     }
     let role = |node: usize| {
         let is_master = |other: &usize| largest[*other].is_some() && shards[*other] == shards[node];
-        let has_left = members.0[node].is_alone() && 0 < service.served();
+        let has_left = members.0[node].is_alone() && 0 < availability.served();
         match (largest[node], (0..forecast.len()).find(is_master)) {
             (Some(OwnedSlots { first, last, .. }), _) => FutureRole::Master { first, last },
             (None, Some(master)) if !has_left && shards[node].is_some() => {
@@ -40,8 +40,8 @@ pub(crate) fn of(
 }
 
 /// Each replica of a master without slots, with that master. They have no arc, but belong side by side.
-pub(crate) fn slotless_pairs(members: &Members, parts: &[FutureRole]) -> Vec<(usize, usize)> {
-    let is_joined = |node: &usize| parts[*node] == FutureRole::AddedLater;
+pub(crate) fn slotless_pairs(members: &Members, roles: &[FutureRole]) -> Vec<(usize, usize)> {
+    let is_joined = |node: &usize| roles[*node] == FutureRole::AddedLater;
     let pair = |node: usize| Some((node, members.master_of(&members.0[node]).filter(is_joined)?));
-    (0..parts.len()).filter(is_joined).filter_map(pair).collect()
+    (0..roles.len()).filter(is_joined).filter_map(pair).collect()
 }

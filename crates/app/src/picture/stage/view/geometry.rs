@@ -58,14 +58,14 @@ impl Chord {
     }
     /// The curve bent outwards as far as it takes to pass the client in `center`.
     pub(crate) fn around(self, center: Point) -> Chord {
-        let clear = 0.36 * self.from.distance(center).min(self.to.distance(center));
+        let clearance = 0.36 * self.from.distance(center).min(self.to.distance(center));
         let middle = self.at(0.5);
         let distance = middle.distance(center);
-        if clear <= distance || distance < 0.1 {
+        if clearance <= distance || distance < 0.1 {
             return self;
         }
         // The middle of the curve moves half as far as its control point.
-        let by = 2.0 * (clear / distance - 1.0);
+        let by = 2.0 * (clearance / distance - 1.0);
         let bend = Point {
             x: self.bend.x + (middle.x - center.x) * by,
             y: self.bend.y + (middle.y - center.y) * by,

@@ -72,33 +72,33 @@ impl LabelLayout {
                 Obstacle::Text(other) => padded.intersects(other),
             })
     }
-    /// Whether the area is nearer to the disc at `own` than to any other. Both its nearest point and its centre are
+    /// Whether the area is nearer to the disc at `disc_at` than to any other. Both its nearest point and its centre are
     /// tested, because a long label can reach from one disc to the next.
-    fn is_beside(&self, area: &Area, own: Point) -> bool {
+    fn is_beside(&self, area: &Area, disc_at: Point) -> bool {
         /// How much nearer to the label's centre another disc may be, in pixels.
         const SLACK: f64 = 12.0;
-        let away = |obstacle: &Obstacle| match obstacle {
+        let gaps_to = |obstacle: &Obstacle| match obstacle {
             Obstacle::Disc(at, radius) => {
                 Some((*at, [area.distance(*at) - radius, area.middle().distance(*at) - radius]))
             }
             Obstacle::Text(_) => None,
         };
-        let discs = || self.obstacles.iter().filter_map(away);
-        let Some((_, mine)) = discs().find(|(at, _)| at.distance(own) < 1.0) else { return true };
-        let nearer = |other: [f64; 2]| mine[0] < other[0] && mine[1] < other[1] + SLACK;
-        discs().all(|(at, other)| at.distance(own) < 1.0 || nearer(other))
+        let discs = || self.obstacles.iter().filter_map(gaps_to);
+        let Some((_, own_gaps)) = discs().find(|(at, _)| at.distance(disc_at) < 1.0) else { return true };
+        let is_own_nearer = |other: [f64; 2]| own_gaps[0] < other[0] && own_gaps[1] < other[1] + SLACK;
+        discs().all(|(at, other)| at.distance(disc_at) < 1.0 || is_own_nearer(other))
     }
-    /// The leader line from a label to the disc at `own`, if it is long enough to be visible.
-    fn leader_line(&self, area: &Area, own: Point) -> Option<(Point, Point)> {
+    /// The leader line from a label to the disc at `disc_at`, if it is long enough to be visible.
+    fn leader_line(&self, area: &Area, disc_at: Point) -> Option<(Point, Point)> {
         /// The minimum length of a leader line, in pixels.
         const SEEN: f64 = 7.0;
         let radius = self.obstacles.iter().find_map(|obstacle| match obstacle {
-            Obstacle::Disc(at, radius) if at.distance(own) < 1.0 => Some(*radius),
+            Obstacle::Disc(at, radius) if at.distance(disc_at) < 1.0 => Some(*radius),
             _ => None,
         })?;
-        let near = area.nearest(own);
-        let away = near.distance(own);
-        (radius + SEEN < away).then(|| (near, own.lerp(near, radius / away)))
+        let nearest_point = area.nearest(disc_at);
+        let length = nearest_point.distance(disc_at);
+        (radius + SEEN < length).then(|| (nearest_point, disc_at.lerp(nearest_point, radius / length)))
     }
     /// Whether the area is free and also touches no line and not the ring.
     pub fn is_clear(&self, area: &Area) -> bool {
@@ -113,44 +113,44 @@ impl LabelLayout {
         let crossed = self.lines.iter().filter(|line| area.is_crossed(**line)).count() as u32;
         crossed + if meets_ring(area, self.ring) { RING_COST } else { 0 }
     }
-    /// Places `words` at the best of these positions and reserves its area; `None` if none is acceptable.
-    pub fn place(&mut self, words: &LabelText, spots: &[LabelPosition]) -> Option<Label> {
-        self.place_where(words, spots, &|_| true)
+    /// Places `label_text` at the best of these positions and reserves its area; `None` if none is acceptable.
+    pub fn place(&mut self, label_text: &LabelText, candidates: &[LabelPosition]) -> Option<Label> {
+        self.place_where(label_text, candidates, &|_| true)
     }
     /// Like `place`, among the areas that `fits` accepts.
     pub(crate) fn place_where(
         &mut self,
-        words: &LabelText,
-        spots: &[LabelPosition],
+        label_text: &LabelText,
+        candidates: &[LabelPosition],
         fits: &dyn Fn(&Area) -> bool,
     ) -> Option<Label> {
-        let size = words.size();
-        let areas = spots.iter().map(|spot| (spot, words.area(size, spot)));
+        let size = label_text.size();
+        let areas = candidates.iter().map(|position| (position, label_text.area(size, position)));
         let free = areas.filter(|(_, area)| {
             self.is_free(area)
                 && fits(area)
-                && words.disc_center.is_none_or(|own| self.is_beside(area, own))
+                && label_text.disc_center.is_none_or(|disc_at| self.is_beside(area, disc_at))
         });
         let mut cheapest = None;
-        for (spot, area) in free {
+        for (position, area) in free {
             let cost = self.cost(&area);
             if cheapest.is_none_or(|(least, _, _)| cost < least) {
-                cheapest = Some((cost, spot, area));
+                cheapest = Some((cost, position, area));
             }
             if cost == 0 {
                 break;
             }
         }
-        let (cost, spot, area) = cheapest?;
-        if words.max_cost < cost {
+        let (cost, position, area) = cheapest?;
+        if label_text.max_cost < cost {
             return None;
         }
-        let leader_line = words
+        let leader_line = label_text
             .disc_center
-            .filter(|_| words.is_pill())
-            .and_then(|own| self.leader_line(&area, own));
+            .filter(|_| label_text.is_pill())
+            .and_then(|disc_at| self.leader_line(&area, disc_at));
         self.reserve(area);
-        Some(Label { leader_line, ..words.at(area, spot.anchor) })
+        Some(Label { leader_line, ..label_text.at(area, position.anchor) })
     }
 }
 
@@ -173,17 +173,17 @@ pub(crate) fn square(center: Point, half: f64) -> Area {
 pub fn around(disc: Point, radius: f64, center: Point) -> Vec<LabelPosition> {
     let (right, below) = (center.x <= disc.x + 1.0, center.y <= disc.y);
     let side = |right: bool, rise: f64| {
-        let (way, anchor) = if right { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
+        let (sign, anchor) = if right { (1.0, Anchor::Start) } else { (-1.0, Anchor::End) };
         let (x, y) = (radius * (1.0 - rise.abs() * 0.3) + 9.0, rise * radius);
         LabelPosition {
-            at: Point { x: disc.x + way * x, y: disc.y + y },
+            at: Point { x: disc.x + sign * x, y: disc.y + y },
             anchor,
             anchor_y: 0.5 - rise * 0.5,
         }
     };
     let over = |below: bool| {
-        let (way, anchor_y) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
-        let at = Point { x: disc.x, y: disc.y + way * (radius + 5.0) };
+        let (sign, anchor_y) = if below { (1.0, 0.0) } else { (-1.0, 1.0) };
+        let at = Point { x: disc.x, y: disc.y + sign * (radius + 5.0) };
         LabelPosition { at, anchor: Anchor::Middle, anchor_y }
     };
     let away = if below { 1.0 } else { -1.0 };
@@ -279,26 +279,27 @@ impl LabelText {
     fn around(&self) -> (f64, f64) {
         if self.pill.is_some() { PILL } else { (0.0, 0.0) }
     }
+    /// The width and the height of the text, with the padding of a pill.
     fn size(&self) -> (f64, f64) {
         let (side, top) = self.around();
-        let wide =
+        let text_width =
             self.lines.iter().map(|line| width(&line.text, line.typeface)).fold(0.0, f64::max);
         (
-            wide + 2.0 * side,
+            text_width + 2.0 * side,
             self.lines.iter().map(|line| line.typeface.height()).sum::<f64>() + 2.0 * top,
         )
     }
-    fn area(&self, (wide, high): (f64, f64), spot: &LabelPosition) -> Area {
-        let x = match spot.anchor {
-            Anchor::Start => spot.at.x,
-            Anchor::Middle => spot.at.x - wide / 2.0,
-            Anchor::End => spot.at.x - wide,
+    fn area(&self, (text_width, text_height): (f64, f64), position: &LabelPosition) -> Area {
+        let x = match position.anchor {
+            Anchor::Start => position.at.x,
+            Anchor::Middle => position.at.x - text_width / 2.0,
+            Anchor::End => position.at.x - text_width,
         };
-        let y = spot.at.y - high * spot.anchor_y;
+        let y = position.at.y - text_height * position.anchor_y;
         let within = |at: f64, room: f64| at.min(room - LABEL_MARGIN - 0.5).max(LABEL_MARGIN + 0.5);
         let (x, y) =
-            self.bounds.map_or((x, y), |it| (within(x, it.0 - wide), within(y, it.1 - high)));
-        Area { x, y, width: wide, height: high }
+            self.bounds.map_or((x, y), |it| (within(x, it.0 - text_width), within(y, it.1 - text_height)));
+        Area { x, y, width: text_width, height: text_height }
     }
     fn at(&self, area: Area, anchor: Anchor) -> Label {
         let (side, top) = self.around();

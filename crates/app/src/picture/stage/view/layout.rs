@@ -86,15 +86,15 @@ impl<'a> Placement<'a> {
         moved: &[(usize, usize)],
         is_low: bool,
     ) -> Placement<'a> {
-        let host = |node: usize| {
+        let representative_of = |node: usize| {
             if density == Density::Ticks { roles[node].representative(node) } else { node }
         };
-        let mut angles = node_angles::assign_angles(roles, &|node| host(node) == node, is_low);
+        let mut angles = node_angles::assign_angles(roles, &|node| representative_of(node) == node, is_low);
         // A position that a node has left stays empty, because a node there would be mistaken for the one that left.
-        let mut left = Vec::new();
+        let mut vacated = Vec::new();
         for &(node, to) in moved {
-            let others = [&angles[..node], &angles[node + 1..], &left].concat();
-            left.extend((roles[node] != FutureRole::AddedLater).then_some(angles[node]));
+            let others = [&angles[..node], &angles[node + 1..], &vacated].concat();
+            vacated.extend((roles[node] != FutureRole::AddedLater).then_some(angles[node]));
             if let (NodeAngle::Outside(_), Some(near)) =
                 (angles[node], node_angles::beside(angles[to], &others))
             {
@@ -106,7 +106,7 @@ impl<'a> Placement<'a> {
             size,
             roles,
             angles,
-            representative: (0..roles.len()).map(host).collect(),
+            representative: (0..roles.len()).map(representative_of).collect(),
             margin: 0.0,
         }
     }
@@ -128,16 +128,16 @@ impl<'a> Placement<'a> {
         };
         let within_labels = (width / 2.0 - beside).min(height / 2.0 - above);
         // A small stage gives up margin to keep the ring readable.
-        let small = (height * 0.43).min(width * 0.36).min(READABLE_RADIUS);
-        (height * 0.4).min(width * 0.31).max(small).min(within_labels).clamp(24.0, MAX_RING_RADIUS)
+        let small_stage_radius = (height * 0.43).min(width * 0.36).min(READABLE_RADIUS);
+        (height * 0.4).min(width * 0.31).max(small_stage_radius).min(within_labels).clamp(24.0, MAX_RING_RADIUS)
     }
 
     fn ring(&self, radius: f64) -> Ring {
         let (ring, (width, height)) = (ring_of(self.density, radius.floor()), self.size);
         let edge = ring.radius + ring.band_width / 2.0;
         // Named replicas move closer to the ring where the stage ends.
-        let seats = self.initial_nodes().map(|node| self.position(&ring, node));
-        let (up, down) = seats
+        let discs = self.initial_nodes().map(|node| self.position(&ring, node));
+        let (up, down) = discs
             .filter(|it| it.on_ring || it.radius < PORT_RADIUS)
             .fold((edge, edge), |(up, down), it| {
                 (up.max(it.radius - it.center.y), down.max(it.center.y + it.radius))
@@ -153,18 +153,18 @@ impl<'a> Placement<'a> {
         let mut rings =
             (0..20).map(|step| self.ring(self.max_radius() * (1.0 - 0.02 * f64::from(step))));
         rings.find(|ring| {
-            let seats: Vec<DiscPosition> =
+            let discs: Vec<DiscPosition> =
                 self.initial_nodes().map(|node| self.position(ring, node)).collect();
-            let inside: Vec<DiscPosition> = seats.iter().map(|seat| self.inside(*seat)).collect();
-            let fits = |(seat, inside): (&DiscPosition, &DiscPosition)| {
-                if seat.on_ring || seat.radius < PORT_RADIUS {
-                    seat.center.distance(inside.center) < 0.5
+            let inside: Vec<DiscPosition> = discs.iter().map(|disc| self.inside(*disc)).collect();
+            let fits = |(disc, inside): (&DiscPosition, &DiscPosition)| {
+                if disc.on_ring || disc.radius < PORT_RADIUS {
+                    disc.center.distance(inside.center) < 0.5
                 } else {
-                    ring.radius + ring.band_width / 2.0 + seat.radius + 2.0
+                    ring.radius + ring.band_width / 2.0 + disc.radius + 2.0
                         < inside.center.distance(ring.center)
                 }
             };
-            seats.iter().zip(&inside).all(fits) && 1.0 <= disc_scale(&inside)
+            discs.iter().zip(&inside).all(fits) && 1.0 <= disc_scale(&inside)
         })
     }
 
@@ -201,8 +201,8 @@ impl<'a> Placement<'a> {
         let center = if self.density == Density::Named {
             master.lerp(outside, (apart / master.distance(outside)).max(1.0))
         } else {
-            let siblings = |parts: &[FutureRole]| {
-                parts.iter().filter(|it| **it == self.roles[node]).count() as f64
+            let siblings = |roles: &[FutureRole]| {
+                roles.iter().filter(|it| **it == self.roles[node]).count() as f64
             };
             master.polar(
                 axis + FAN * (siblings(&self.roles[..node]) - (siblings(self.roles) - 1.0) / 2.0),
@@ -212,55 +212,56 @@ impl<'a> Placement<'a> {
         DiscPosition { center, radius: ring.replica_radius, angle, on_ring: false }
     }
 
-    fn inside(&self, seat: DiscPosition) -> DiscPosition {
+    /// Moves a disc as far as needed to keep it inside the stage.
+    fn inside(&self, disc: DiscPosition) -> DiscPosition {
         let inside = |at: f64, size: f64| {
-            at.min(size - seat.radius - EDGE_MARGIN).max(seat.radius + EDGE_MARGIN)
+            at.min(size - disc.radius - EDGE_MARGIN).max(disc.radius + EDGE_MARGIN)
         };
         DiscPosition {
             center: Point {
-                x: inside(seat.center.x, self.size.0),
-                y: inside(seat.center.y, self.size.1),
+                x: inside(disc.center.x, self.size.0),
+                y: inside(disc.center.y, self.size.1),
             },
-            ..seat
+            ..disc
         }
     }
 
     /// The ring does not shrink for a node without slots, so one that the stage's edge pushes onto it moves sideways.
-    fn clear_of_band(&self, ring: &Ring, seats: &[DiscPosition], node: usize) -> DiscPosition {
-        let seat = seats[node];
+    fn clear_of_band(&self, ring: &Ring, discs: &[DiscPosition], node: usize) -> DiscPosition {
+        let disc = discs[node];
         let is_off_band = |it: &DiscPosition| {
             ring.radius + ring.band_width / 2.0 + it.radius + 2.0 < it.center.distance(ring.center)
         };
         let is_free = |it: &DiscPosition| {
-            let mut others = seats.iter().enumerate().filter(|(index, _)| *index != node);
+            let mut others = discs.iter().enumerate().filter(|(index, _)| *index != node);
             is_off_band(it)
                 && others.all(|(_, other)| {
                     it.radius + other.radius + GAP < it.center.distance(other.center)
                 })
         };
         let turned = |turn: i32| {
-            let angle = seat.angle + f64::from(if turn % 2 == 0 { turn } else { -turn }) * 1.5;
+            let angle = disc.angle + f64::from(if turn % 2 == 0 { turn } else { -turn }) * 1.5;
             self.inside(DiscPosition {
                 center: ring.center.polar(angle, ring.radius + ring.replica_offset),
                 angle,
-                ..seat
+                ..disc
             })
         };
-        if is_off_band(&seat) { seat } else { (1..120).map(turned).find(is_free).unwrap_or(seat) }
+        if is_off_band(&disc) { disc } else { (1..120).map(turned).find(is_free).unwrap_or(disc) }
     }
 
     fn layout(self, ring: Ring) -> Layout {
         let mut positions: Vec<DiscPosition> = self
             .representative
             .iter()
-            .map(|host| self.inside(self.position(&ring, *host)))
+            .map(|drawn_node| self.inside(self.position(&ring, *drawn_node)))
             .collect();
         for node in (0..positions.len()).filter(|it| self.roles[*it] == FutureRole::AddedLater) {
             positions[node] = self.clear_of_band(&ring, &positions, node);
         }
-        let own = (0..positions.len()).filter(|node| self.representative[*node] == *node);
-        let scale = disc_scale(&own.map(|node| positions[node]).collect::<Vec<_>>());
-        positions.iter_mut().for_each(|seat| seat.radius *= scale);
+        let drawn_nodes = (0..positions.len()).filter(|node| self.representative[*node] == *node);
+        let scale = disc_scale(&drawn_nodes.map(|node| positions[node]).collect::<Vec<_>>());
+        positions.iter_mut().for_each(|disc| disc.radius *= scale);
         Layout { ring, positions, representative: self.representative }
     }
 }
@@ -283,24 +284,24 @@ pub struct DiscPosition {
 pub struct Layout {
     /// The ring.
     pub ring: Ring,
-    /// A seat for each server. Where a shard is one disc, its servers share one.
+    /// A position for each server. Where a shard is one disc, its servers share one.
     pub positions: Vec<DiscPosition>,
-    /// For each server, the index of the server whose seat it uses: its own, unless its shard is drawn as one disc.
+    /// For each server, the index of the server whose position it uses: its own, unless its shard is one disc.
     pub representative: Vec<usize>,
 }
 
 impl Layout {
-    /// Lays out servers with the roles `parts` on a stage of this size in pixels. `moved` pairs each server that has
+    /// Lays out servers with these `roles` on a stage of this size in pixels. `moved` pairs each server that has
     /// changed shard with a server of its new shard.
-    pub fn new(width: f64, height: f64, parts: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
-        Layout::of((width, height), parts, moved, height < MIN_TALL_HEIGHT && height < width, 0.0)
+    pub fn new(width: f64, height: f64, roles: &[FutureRole], moved: &[(usize, usize)]) -> Layout {
+        Layout::of((width, height), roles, moved, height < MIN_TALL_HEIGHT && height < width, 0.0)
     }
 
     /// Like `new`, but as on a low stage, no replica stands above the ring if there is room beside it. The
     /// ring leaves room there for the widest of `names` that costs it little.
     pub(crate) fn with_replicas_aside<'a>(
         size: (f64, f64),
-        parts: &[FutureRole],
+        roles: &[FutureRole],
         names: impl Iterator<Item = &'a str>,
     ) -> Layout {
         /// The room beside a name, and the most that a name gets with it, in pixels.
@@ -308,7 +309,7 @@ impl Layout {
         let margins = names.map(|it| width(it, Typeface::MonoSmall) + NAME_ROOM.0);
         Layout::of(
             size,
-            parts,
+            roles,
             &[],
             true,
             margins.filter(|it| *it <= NAME_ROOM.1).fold(0.0, f64::max),
@@ -317,23 +318,23 @@ impl Layout {
 
     fn of(
         size: (f64, f64),
-        parts: &[FutureRole],
+        roles: &[FutureRole],
         moved: &[(usize, usize)],
         is_low: bool,
         margin: f64,
     ) -> Layout {
-        let shards = parts.iter().filter(|it| matches!(it, FutureRole::Master { .. })).count();
+        let shards = roles.iter().filter(|it| matches!(it, FutureRole::Master { .. })).count();
         let limits = if is_narrow(size) { [4, 6] } else { [6, 12] };
         for (density, limit) in [Density::Named, Density::SmallReplicas].into_iter().zip(limits) {
-            if shards <= limit && parts.len() <= MAX_DISCS {
+            if shards <= limit && roles.len() <= MAX_DISCS {
                 let placement =
-                    Placement { margin, ..Placement::new(density, size, parts, moved, is_low) };
+                    Placement { margin, ..Placement::new(density, size, roles, moved, is_low) };
                 if let Some(ring) = placement.fitting_ring() {
                     return placement.layout(ring);
                 }
             }
         }
-        let placement = Placement::new(Density::Ticks, size, parts, &[], is_low);
+        let placement = Placement::new(Density::Ticks, size, roles, &[], is_low);
         let ring = placement.ring(placement.max_radius());
         placement.layout(ring)
     }
@@ -346,32 +347,32 @@ impl Layout {
         }
     }
 
-    /// Expands the shard of server `of` if it is drawn as one disc: its replicas are placed inside the ring, next to
+    /// Expands the shard of `server` if it is drawn as one disc: its replicas are placed inside the ring, next to
     /// their master. No other node moves.
     #[must_use]
-    pub fn expanded(self, of: usize) -> Layout {
-        self.expanded_aside(of, None)
+    pub fn expanded(self, server: usize) -> Layout {
+        self.expanded_aside(server, None)
     }
 
-    /// Like `unfolded`. With `first`, a row begins that many places beside the master instead of being centred on it.
-    pub(super) fn expanded_aside(mut self, of: usize, first: Option<f64>) -> Layout {
+    /// Like `expanded`. With `first`, a row begins that many places beside the master instead of being centred on it.
+    pub(super) fn expanded_aside(mut self, server: usize, first: Option<f64>) -> Layout {
         /// The maximum number of replicas in a row.
         const SIDE_BY_SIDE: usize = 5;
-        let Some(&master) = self.representative.get(of) else { return self };
-        let hidden = |place: &usize| *place != master && self.representative[*place] == master;
-        let replicas: Vec<usize> = (0..self.representative.len()).filter(hidden).collect();
-        let (ring, seat) = (self.ring, self.positions[master]);
+        let Some(&master) = self.representative.get(server) else { return self };
+        let is_hidden_replica = |index: &usize| *index != master && self.representative[*index] == master;
+        let replicas: Vec<usize> = (0..self.representative.len()).filter(is_hidden_replica).collect();
+        let (ring, disc) = (self.ring, self.positions[master]);
         let radius = (ring.radius * 0.16).clamp(SMALL_RADIUS, PORT_RADIUS);
         for (row, replicas) in replicas.chunks(SIDE_BY_SIDE).enumerate() {
-            let apart = 2.0 * radius + 2.0 * GAP;
-            let deep = ring.band_width / 2.0 + radius + GAP + row as f64 * apart;
-            let inner = (ring.radius - deep).max(radius);
-            for (nth, &place) in replicas.iter().enumerate() {
+            let pitch = 2.0 * radius + 2.0 * GAP;
+            let depth = ring.band_width / 2.0 + radius + GAP + row as f64 * pitch;
+            let inner = (ring.radius - depth).max(radius);
+            for (nth, &index) in replicas.iter().enumerate() {
                 let aside = nth as f64 + first.unwrap_or(-((replicas.len() - 1) as f64) / 2.0);
-                let angle = seat.angle + aside * (apart / inner).to_degrees();
+                let angle = disc.angle + aside * (pitch / inner).to_degrees();
                 let center = ring.center.polar(angle, inner);
-                self.positions[place] = DiscPosition { center, radius, angle, on_ring: false };
-                self.representative[place] = place;
+                self.positions[index] = DiscPosition { center, radius, angle, on_ring: false };
+                self.representative[index] = index;
             }
         }
         self
@@ -379,19 +380,19 @@ impl Layout {
 }
 
 /// The factor by which all discs must be scaled so that no two touch.
-fn disc_scale(seats: &[DiscPosition]) -> f64 {
+fn disc_scale(discs: &[DiscPosition]) -> f64 {
     /// The fraction of the distance between two centres that their discs may always fill.
     const SHARE: f64 = 0.7;
     let mut scale: f64 = 1.0;
-    for (place, seat) in seats.iter().enumerate() {
-        for other in &seats[..place] {
-            if (seat.radius + other.radius) * scale < (seat.center.x - other.center.x).abs() * SHARE
+    for (index, disc) in discs.iter().enumerate() {
+        for other in &discs[..index] {
+            if (disc.radius + other.radius) * scale < (disc.center.x - other.center.x).abs() * SHARE
             {
                 continue;
             }
-            let room = (seat.center.distance(other.center) - GAP)
-                .max(seat.center.distance(other.center) * SHARE);
-            scale = scale.min(room / (seat.radius + other.radius));
+            let room = (disc.center.distance(other.center) - GAP)
+                .max(disc.center.distance(other.center) * SHARE);
+            scale = scale.min(room / (disc.radius + other.radius));
         }
     }
     scale

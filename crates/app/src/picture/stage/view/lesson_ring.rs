@@ -145,12 +145,12 @@ fn fixed_roles(
 ) -> Vec<FutureRole> {
     let has_master =
         |roles: &[FutureRole]| roles.iter().any(|it| matches!(it, FutureRole::Master { .. }));
-    let first = &session.navigation.picture.roles;
-    if has_master(first) && first.len() <= roles.len() {
+    let start_roles = &session.navigation.picture.roles;
+    if has_master(start_roles) && start_roles.len() <= roles.len() {
         roles.fill(FutureRole::AddedLater);
-        roles[..first.len()].copy_from_slice(first);
+        roles[..start_roles.len()].copy_from_slice(start_roles);
     }
-    let has_slots = |it| members.current_entry(it).is_some_and(|line| !line.slots.is_empty());
+    let has_slots = |it| members.current_entry(it).is_some_and(|entry| !entry.slots.is_empty());
     if part.hides(Detail::Roles) && !members.0.iter().any(has_slots) {
         roles.fill(FutureRole::Unassigned);
     }
@@ -189,13 +189,13 @@ pub(super) fn draw_shown_nodes<T>(
             || !is_shown(node)
             || scene.members.master_of(member).is_some_and(|master| !is_shown(master));
         if is_unpaired && is_replica(scene.members, node) {
-            let lines =
+            let entries =
                 [&mut member.own_entry, &mut member.entry_from_peers, &mut member.saved_entry];
-            lines.into_iter().flatten().for_each(|line| line.master = None);
+            entries.into_iter().flatten().for_each(|entry| entry.master = None);
             shards[node] = None;
         }
         if !is_shown(node) {
-            // A node is drawn only if it has its own seat.
+            // A node is drawn only if it is its own representative.
             layout.representative[node] = usize::MAX;
         }
     }

@@ -15,24 +15,24 @@ use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::order::Arrange;
 
 /// The discs of all nodes, ordered by their angle on the ring.
-pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
+pub fn draw(scene: &Scene<'_>, slot_ranges: &[OwnedSlots]) -> Vec<Disc> {
     let mut discs: Vec<(f64, Disc)> = Vec::new();
-    for place in 0..scene.members.0.len() {
-        if scene.layout.representative[place] != place {
+    for node in 0..scene.members.0.len() {
+        if scene.layout.representative[node] != node {
             continue;
         }
         let sharing: Vec<usize> = (0..scene.layout.representative.len())
-            .filter(|&at| scene.layout.representative[at] == place)
+            .filter(|&at| scene.layout.representative[at] == node)
             .collect();
         let slots = |at: usize| -> u32 {
-            runs.iter().filter(|run| run.owner == Some(at)).map(OwnedSlots::len).sum()
+            slot_ranges.iter().filter(|range| range.owner == Some(at)).map(OwnedSlots::len).sum()
         };
         // A shard that is one disc is drawn as the node that serves its slots.
-        let shown = sharing.iter().copied().max_by_key(|&at| (slots(at), at == place));
-        let subject = Subject::new(scene, shown.unwrap_or(place), slots(shown.unwrap_or(place)));
-        let seat = scene.layout.positions[place];
+        let shown = sharing.iter().copied().max_by_key(|&at| (slots(at), at == node));
+        let subject = Subject::new(scene, shown.unwrap_or(node), slots(shown.unwrap_or(node)));
+        let position = scene.layout.positions[node];
         let count = (1 < sharing.len()).then_some(sharing.len());
-        let disc = subject.draw(seat);
+        let disc = subject.draw(position);
         let aria_label = match count {
             Some(count) => {
                 let args = [("is", Arg::from(disc.aria_label.as_str())), ("count", count.into())];
@@ -45,7 +45,7 @@ pub fn draw(scene: &Scene<'_>, runs: &[OwnedSlots]) -> Vec<Disc> {
             }
             None => disc.aria_label.clone(),
         };
-        discs.push((seat.angle, Disc { count, aria_label, ..disc }));
+        discs.push((position.angle, Disc { count, aria_label, ..disc }));
     }
     discs.arrange(|a, b| a.0.total_cmp(&b.0));
     discs.into_iter().map(|(_, disc)| disc).collect()
@@ -68,7 +68,7 @@ impl<'a> Subject<'a> {
     fn new(scene: &'a Scene<'a>, index: usize, slots: u32) -> Subject<'a> {
         let member = &scene.members.0[index];
         let failure_flags = scene.failure_flags(index);
-        let line = scene.members.current_entry(member);
+        let entry = scene.members.current_entry(member);
         Subject {
             scene,
             member,
@@ -76,16 +76,16 @@ impl<'a> Subject<'a> {
             shard: scene.shards[index],
             failure_flags,
             is_failed: failure_flags.fail > 0,
-            is_master: line.is_some_and(|line| line.flags.has(Flags::MASTER)),
+            is_master: entry.is_some_and(|entry| entry.flags.has(Flags::MASTER)),
             slots,
         }
     }
 
-    fn draw(&self, seat: DiscPosition) -> Disc {
-        let radius = seat.radius;
+    fn draw(&self, position: DiscPosition) -> Disc {
+        let radius = position.radius;
         Disc {
             ix: self.member.ix,
-            at: seat.center,
+            at: position.center,
             radius,
             class: self.class(),
             name: self.member.name.clone(),
@@ -98,7 +98,7 @@ impl<'a> Subject<'a> {
             },
             marks: self.marks(radius),
             aria_label: self.aria_label(),
-            tip_at: self.scene.tooltip_at(seat.center, radius),
+            tip_at: self.scene.tooltip_at(position.center, radius),
         }
     }
 
@@ -129,8 +129,8 @@ impl<'a> Subject<'a> {
     /// Whether it is a replica that is still synchronizing with a responding master.
     fn is_syncing(&self) -> bool {
         let master = self.scene.members.master_of(self.member);
-        let answers = |at: usize| self.scene.members.0[at].is_responsive();
-        !self.member.is_link_up && self.member.is_responsive() && master.is_some_and(answers)
+        let is_responsive_at = |at: usize| self.scene.members.0[at].is_responsive();
+        !self.member.is_link_up && self.member.is_responsive() && master.is_some_and(is_responsive_at)
     }
 
     fn marks(&self, radius: f64) -> Vec<DiscMark> {
@@ -160,17 +160,17 @@ impl<'a> Subject<'a> {
         if self.is_behind_draft() {
             marks.push(DiscMark::BehindPartition);
         }
-        if let Some(hand) =
-            self.scene.slot_selection.filter(|hand| hand.targets.contains(&self.member.ix))
+        if let Some(selection) =
+            self.scene.slot_selection.filter(|selection| selection.targets.contains(&self.member.ix))
         {
-            marks.push(DiscMark::DropTarget(hand.drop_target == Some(self.member.ix)));
+            marks.push(DiscMark::DropTarget(selection.drop_target == Some(self.member.ix)));
         }
         if let Some(candidate) = self.member.candidate {
             let needed = candidate.needed.clamp(1, 60);
-            let each = 360.0 / f64::from(needed);
+            let degrees_per_vote = 360.0 / f64::from(needed);
             for vote in 0..needed {
-                let from = -90.0 + f64::from(vote) * each + 4.0;
-                let path = geometry::arc(Point::default(), radius + 8.0, from, from + each - 8.0);
+                let from = -90.0 + f64::from(vote) * degrees_per_vote + 4.0;
+                let path = geometry::arc(Point::default(), radius + 8.0, from, from + degrees_per_vote - 8.0);
                 marks.push(DiscMark::Vote(path, vote < candidate.votes));
             }
         }
@@ -180,11 +180,11 @@ impl<'a> Subject<'a> {
     fn aria_label(&self) -> String {
         let lang = self.scene.lang;
         let master = self.scene.members.master_of(self.member);
-        let of = master.map(|place| self.scene.members.0[place].name.clone()).unwrap_or_default();
+        let master_name = master.map(|index| self.scene.members.0[index].name.clone()).unwrap_or_default();
         let args = [
             ("name", Arg::from(self.member.name.as_str())),
             ("slots", u64::from(self.slots).into()),
-            ("of", of.into()),
+            ("of", master_name.into()),
         ];
         let mut parts = vec![match master {
             _ if self.is_master => text(lang, "spoken-master", &args),
@@ -232,15 +232,15 @@ fn typeface(name: &str, radius: f64) -> Option<Typeface> {
 }
 
 /// The text of the PFAIL badge: who suspects the node, and how many masters are needed for FAIL.
-pub(crate) fn pfail_text(scene: &Scene<'_>, opinions: &FailureFlags) -> String {
-    let who = opinions.sole_reporter.map(|place| scene.members.0[place].name.as_str());
+pub(crate) fn pfail_text(scene: &Scene<'_>, flags: &FailureFlags) -> String {
+    let reporter = flags.sole_reporter.map(|index| scene.members.0[index].name.as_str());
     let args = [
-        ("who", Arg::from(who.unwrap_or_default())),
-        ("count", Arg::from(u64::from(opinions.master_reports))),
-        ("needed", u64::from(opinions.quorum).into()),
+        ("who", Arg::from(reporter.unwrap_or_default())),
+        ("count", Arg::from(u64::from(flags.master_reports))),
+        ("needed", u64::from(flags.quorum).into()),
     ];
-    let id = match who {
-        _ if opinions.quorum <= opinions.master_reports => "tag-pfail-enough",
+    let id = match reporter {
+        _ if flags.quorum <= flags.master_reports => "tag-pfail-enough",
         Some(_) => "tag-pfail-only",
         None => "tag-pfail",
     };

@@ -11,7 +11,7 @@ use slotlab_common::primitives::order::Arrange;
 /// The position of a server, as an angle on or outside the ring.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum NodeAngle {
-    /// Seated on the ring at this angle: in the middle of its largest range, if there is room.
+    /// On the ring at this angle: in the middle of its largest range, if there is room.
     Ring(f64),
     /// Outside the ring: a replica a little before its master, so that votes never cross the dead master.
     Outside(f64),
@@ -22,72 +22,72 @@ const MIN_MASTER_ANGLE: f64 = 34.0;
 /// The angle between a replica and its master, if there is room.
 const REPLICA_ANGLE: f64 = 24.0;
 
-/// The position of each server, in the order of `parts`. A server for which `own` is false shares another's disc and
+/// The position of each server, in the order of `roles`. One without `has_own_disc` shares another's disc and
 /// needs no room.
 pub(crate) fn assign_angles(
-    parts: &[FutureRole],
-    own: &dyn Fn(usize) -> bool,
-    is_low: bool,
+    roles: &[FutureRole],
+    has_own_disc: &dyn Fn(usize) -> bool,
+    is_low_stage: bool,
 ) -> Vec<NodeAngle> {
-    let mut homes = vec![NodeAngle::Ring(0.0); parts.len()];
-    let masters = masters(parts);
-    for &(angle, place) in &masters {
-        homes[place] = NodeAngle::Ring(angle);
+    let mut node_angles = vec![NodeAngle::Ring(0.0); roles.len()];
+    let masters = masters(roles);
+    for &(angle, node) in &masters {
+        node_angles[node] = NodeAngle::Ring(angle);
     }
     for (nth, &(angle, master)) in masters.iter().enumerate() {
-        let replicas: Vec<usize> = (0..parts.len())
-            .filter(|&place| own(place) && parts[place] == FutureRole::ReplicaOf(master))
+        let replicas: Vec<usize> = (0..roles.len())
+            .filter(|&node| has_own_disc(node) && roles[node] == FutureRole::ReplicaOf(master))
             .collect();
         let sector = sector(&masters, nth);
-        for (offset, &place) in offsets(replicas.len(), sector).iter().zip(&replicas) {
-            homes[place] = NodeAngle::Outside((angle + offset).rem_euclid(360.0));
+        for (offset, &node) in offsets(replicas.len(), sector).iter().zip(&replicas) {
+            node_angles[node] = NodeAngle::Outside((angle + offset).rem_euclid(360.0));
         }
     }
-    if is_low {
-        turn_to_sides(parts, &mut homes);
+    if is_low_stage {
+        turn_to_sides(roles, &mut node_angles);
     }
-    let alone: Vec<usize> =
-        (0..parts.len()).filter(|&place| parts[place] == FutureRole::Unassigned).collect();
-    let mut taken: Vec<usize> = masters.iter().map(|&(_, place)| place).collect();
-    let replicas = |place: &usize| own(*place) && matches!(parts[*place], FutureRole::ReplicaOf(_));
-    taken.extend((0..parts.len()).filter(replicas));
-    let mut late: Vec<usize> = Vec::new();
+    let unassigned: Vec<usize> =
+        (0..roles.len()).filter(|&node| roles[node] == FutureRole::Unassigned).collect();
+    let mut taken: Vec<usize> = masters.iter().map(|&(_, node)| node).collect();
+    let replicas = |node: &usize| has_own_disc(*node) && matches!(roles[*node], FutureRole::ReplicaOf(_));
+    taken.extend((0..roles.len()).filter(replicas));
+    let mut unplaced: Vec<usize> = Vec::new();
     if masters.is_empty() {
-        for (nth, &place) in alone.iter().enumerate() {
-            let angle = (30.0 + 360.0 * nth as f64 / alone.len() as f64).rem_euclid(360.0);
-            homes[place] = NodeAngle::Ring(angle);
-            taken.push(place);
+        for (nth, &node) in unassigned.iter().enumerate() {
+            let angle = (30.0 + 360.0 * nth as f64 / unassigned.len() as f64).rem_euclid(360.0);
+            node_angles[node] = NodeAngle::Ring(angle);
+            taken.push(node);
         }
     } else {
-        late.extend(&alone);
+        unplaced.extend(&unassigned);
     }
-    late.extend((0..parts.len()).filter(|&place| parts[place] == FutureRole::AddedLater));
-    for place in late {
-        let others: Vec<NodeAngle> = taken.iter().map(|&place| homes[place]).collect();
-        homes[place] = NodeAngle::Outside(free_angle(&others));
-        taken.push(place);
+    unplaced.extend((0..roles.len()).filter(|&node| roles[node] == FutureRole::AddedLater));
+    for node in unplaced {
+        let others: Vec<NodeAngle> = taken.iter().map(|&node| node_angles[node]).collect();
+        node_angles[node] = NodeAngle::Outside(free_angle(&others));
+        taken.push(node);
     }
-    homes
+    node_angles
 }
 
 /// Moves a replica to the other side of its master if that is free, and farther from the top or bottom of the stage.
-fn turn_to_sides(parts: &[FutureRole], homes: &mut [NodeAngle]) {
+fn turn_to_sides(roles: &[FutureRole], node_angles: &mut [NodeAngle]) {
     let height = |angle: f64| angle.to_radians().cos().abs();
-    for (node, part) in parts.iter().enumerate() {
-        if let FutureRole::ReplicaOf(master) = *part
-            && let (NodeAngle::Ring(axis), NodeAngle::Outside(angle)) = (homes[master], homes[node])
+    for (node, role) in roles.iter().enumerate() {
+        if let FutureRole::ReplicaOf(master) = *role
+            && let (NodeAngle::Ring(axis), NodeAngle::Outside(angle)) = (node_angles[master], node_angles[node])
         {
             let mirrored = (2.0 * axis - angle).rem_euclid(360.0);
-            if height(mirrored) + 0.1 < height(angle) && is_free(mirrored, homes) {
-                homes[node] = NodeAngle::Outside(mirrored);
+            if height(mirrored) + 0.1 < height(angle) && is_free(mirrored, node_angles) {
+                node_angles[node] = NodeAngle::Outside(mirrored);
             }
         }
     }
 }
 
-/// Whether an angle outside the ring keeps its distance from the homes that are `taken`.
+/// Whether an angle outside the ring keeps its distance from the positions in `taken`.
 fn is_free(angle: f64, taken: &[NodeAngle]) -> bool {
-    taken.iter().all(|home| match home {
+    taken.iter().all(|node_angle| match node_angle {
         NodeAngle::Outside(other) => (REPLICA_ANGLE - 1.0..=361.0 - REPLICA_ANGLE)
             .contains(&(angle - other).rem_euclid(360.0)),
         NodeAngle::Ring(_) => true,
@@ -101,15 +101,15 @@ pub(crate) fn beside(master: NodeAngle, taken: &[NodeAngle]) -> Option<NodeAngle
     near.into_iter().find(|it| is_free(*it, taken)).map(NodeAngle::Outside)
 }
 
-/// The masters along the ring, each at the middle of its largest range or as near as others let it.
-fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
-    let seat = |(place, part): (usize, &FutureRole)| match *part {
+/// The angle and index of each master: at the middle of its largest range, or as near as others let it.
+fn masters(roles: &[FutureRole]) -> Vec<(f64, usize)> {
+    let angle_and_node = |(node, role): (usize, &FutureRole)| match *role {
         FutureRole::Master { first, last } => {
-            Some(((angle_of(first) + angle_of(last) + angle_of(1)) / 2.0, place))
+            Some(((angle_of(first) + angle_of(last) + angle_of(1)) / 2.0, node))
         }
         FutureRole::ReplicaOf(_) | FutureRole::Unassigned | FutureRole::AddedLater => None,
     };
-    let mut masters: Vec<(f64, usize)> = parts.iter().enumerate().filter_map(seat).collect();
+    let mut masters: Vec<(f64, usize)> = roles.iter().enumerate().filter_map(angle_and_node).collect();
     masters.arrange(|a, b| a.0.total_cmp(&b.0));
     let count = masters.len();
     if count < 2 {
@@ -120,14 +120,14 @@ fn masters(parts: &[FutureRole]) -> Vec<(f64, usize)> {
     let widest = (0..count).max_by(|&a, &b| gap(a).total_cmp(&gap(b))).unwrap_or(0);
     masters.rotate_left((widest + 1) % count);
     let from = masters[0].0;
-    let apart = MIN_MASTER_ANGLE.min(360.0 / count as f64);
+    let min_gap = MIN_MASTER_ANGLE.min(360.0 / count as f64);
     let requested: Vec<f64> = masters
         .iter()
         .enumerate()
-        .map(|(nth, (angle, _))| (angle - from).rem_euclid(360.0) - apart * nth as f64)
+        .map(|(nth, (angle, _))| (angle - from).rem_euclid(360.0) - min_gap * nth as f64)
         .collect();
     for (nth, angle) in isotonic_regression(&requested).into_iter().enumerate() {
-        masters[nth].0 = (from + angle + apart * nth as f64).rem_euclid(360.0);
+        masters[nth].0 = (from + angle + min_gap * nth as f64).rem_euclid(360.0);
     }
     masters
 }
@@ -173,19 +173,19 @@ fn offsets(count: usize, sector: f64) -> Vec<f64> {
 fn free_angle(others: &[NodeAngle]) -> f64 {
     /// Reference radii for positions on and outside the ring, in pixels.
     const RING: (f64, f64) = (228.0, 306.0);
-    let point = |home: NodeAngle| match home {
+    let point = |node_angle: NodeAngle| match node_angle {
         NodeAngle::Ring(angle) => Point::default().polar(angle, RING.0),
         NodeAngle::Outside(angle) => Point::default().polar(angle, RING.1),
     };
-    let others: Vec<Point> = others.iter().map(|&home| point(home)).collect();
-    let room = |angle: f64| {
+    let others: Vec<Point> = others.iter().map(|&node_angle| point(node_angle)).collect();
+    let clearance = |angle: f64| {
         let at = point(NodeAngle::Outside(angle));
         let nearest = others.iter().map(|other| at.distance(*other)).fold(f64::MAX, f64::min);
-        let steep = angle.to_radians().cos().abs();
-        nearest - if steep < 0.78 { 0.0 } else { 40.0 * steep }
+        let steepness = angle.to_radians().cos().abs();
+        nearest - if steepness < 0.78 { 0.0 } else { 40.0 * steepness }
     };
     let angles = (0..120).map(|n| f64::from(n) * 3.0);
-    angles.max_by(|&a, &b| room(a).total_cmp(&room(b)).then(b.total_cmp(&a))).unwrap_or(90.0)
+    angles.max_by(|&a, &b| clearance(a).total_cmp(&clearance(b)).then(b.total_cmp(&a))).unwrap_or(90.0)
 }
 
 #[cfg(test)]

@@ -47,7 +47,7 @@ pub(crate) struct NodeFacts<'a> {
 
 impl<'a> NodeFacts<'a> {
     pub(crate) fn new(session: &Session, run: &'a Run, part: &PartView) -> NodeFacts<'a> {
-        // `class` holds the state of the lessons, and `at` is the open lesson, if there is one.
+        // There is a start only while a lesson is open.
         let part_start = session.lessons.active.as_ref().and_then(|at| at.part_start());
         NodeFacts { lang: session.page.lang, run, kind: part.node_label, part_start }
     }
@@ -92,9 +92,9 @@ impl<'a> NodeFacts<'a> {
     pub(super) fn published(&self, ix: ContainerIx) -> Option<String> {
         let counters = self.run.world().node(ix)?.cluster().counters();
         let kinds = [MessageKind::Publish, MessageKind::PublishShard];
-        let sent = kinds.iter().any(|it| 0 < counters.sent(*it)).then_some("picture-published");
-        let got = kinds.iter().any(|it| 0 < counters.received(*it)).then_some("picture-received");
-        sent.or(got).map(|id| word(self.lang, id))
+        let sent_label = kinds.iter().any(|it| 0 < counters.sent(*it)).then_some("picture-published");
+        let received_label = kinds.iter().any(|it| 0 < counters.received(*it)).then_some("picture-received");
+        sent_label.or(received_label).map(|id| word(self.lang, id))
     }
 
     /// The label of the entry for `id` in the node table of `observer`.
@@ -105,13 +105,13 @@ impl<'a> NodeFacts<'a> {
             NodeLabelKind::Address => entry.ip().map(|ip| ip.to_string()),
             NodeLabelKind::Readded => self
                 .events(observer)
-                .any(|fact| matches!(fact, ServerEvent::Forgotten { peer } if *peer == id))
+                .any(|event| matches!(event, ServerEvent::Forgotten { peer } if *peer == id))
                 .then(|| word(self.lang, "picture-readded")),
             _ => None,
         }
     }
 
-    /// The facts that a node has logged during this part of the lesson, newest first.
+    /// The server events that a node has logged during this part of the lesson, newest first.
     fn events(&self, ix: ContainerIx) -> impl Iterator<Item = &ServerEvent> {
         let (log, since) = (self.run.log(), self.part_start.map_or(0, |begin| begin.log_len));
         let entries = until(self.run.index().of(ix), log.len()).iter().rev();
@@ -122,7 +122,7 @@ impl<'a> NodeFacts<'a> {
 
     /// The node's latest scheduled election delay, in milliseconds.
     fn election_delay(&self, ix: ContainerIx) -> Option<u64> {
-        self.events(ix).find_map(|fact| match fact {
+        self.events(ix).find_map(|event| match event {
             ServerEvent::ElectionScheduled { delay, .. } => Some(*delay),
             _ => None,
         })
@@ -130,7 +130,7 @@ impl<'a> NodeFacts<'a> {
 
     fn outage(&self, slot: Slot) -> Option<String> {
         let args = [CheckValue::Number(i64::from(slot.number()))];
-        let span = with_check_context(self.run, self.part_start?, |seen| seen.outage(&args));
+        let span = with_check_context(self.run, self.part_start?, |context| context.outage(&args));
         (span != CheckValue::Duration(0)).then(|| shown(self.lang, &span))
     }
 }

@@ -29,8 +29,8 @@ pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut Lab
         (it.fact.is_none(), it.badge.is_none(), it.state.is_none(), !it.has_slots)
     });
     let disc_of = |node: usize| {
-        let seat = scene.layout.positions.get(scene.layout.representative[node])?;
-        stage.discs.iter().find(|disc| disc.at == seat.center)
+        let position = scene.layout.positions.get(scene.layout.representative[node])?;
+        stage.discs.iter().find(|disc| disc.at == position.center)
     };
     let mut labels = Vec::new();
     for text in &texts {
@@ -50,19 +50,19 @@ pub(crate) fn draw(source: &LabelSource<'_>, stage: &mut Stage, layout: &mut Lab
 }
 
 /// The end of a long name, or else its start or both if another of the names has the same end.
-fn short_name<'a>(name: &str, all: impl Iterator<Item = &'a str> + Clone) -> String {
+fn short_name<'a>(name: &str, all_names: impl Iterator<Item = &'a str> + Clone) -> String {
     let letters: Vec<char> = name.chars().collect();
     if letters.len() <= SHORT_NAME + 1 {
         return name.to_owned();
     }
-    let parts = [0, SHORT_NAME, 3, 2, 1].map(|head| {
+    let candidates = [0, SHORT_NAME, 3, 2, 1].map(|head| {
         let tail = letters.len() - (SHORT_NAME - head);
         [&letters[..head], &letters[tail..]].map(String::from_iter)
     });
     let is_unique = |[head, tail]: &&[String; 2]| {
-        all.clone().all(|it| it == name || !(it.starts_with(head) && it.ends_with(tail)))
+        all_names.clone().all(|it| it == name || !(it.starts_with(head) && it.ends_with(tail)))
     };
-    parts.iter().find(is_unique).unwrap_or(&parts[0]).join("…")
+    candidates.iter().find(is_unique).unwrap_or(&candidates[0]).join("…")
 }
 
 /// The selected node, those that have failed and the fullest master; one of each shard.
@@ -71,12 +71,12 @@ fn notable_nodes(source: &LabelSource<'_>) -> Vec<usize> {
     let limit = if is_narrow(scene.size) { MAX_TICK_LABELS.0 } else { MAX_TICK_LABELS.1 };
     let selected = members.iter().position(|it| Some(it.ix) == scene.selected);
     let masters_first =
-        source.slot_ranges.iter().filter_map(|run| run.owner).chain(0..members.len());
+        source.slot_ranges.iter().filter_map(|range| range.owner).chain(0..members.len());
     let failed =
         masters_first.filter(|node| !members[*node].is_responsive() || scene.is_cut_off(*node));
-    let (host, mut chosen) = (&scene.layout.representative, Vec::<usize>::new());
+    let (representatives, mut chosen) = (&scene.layout.representative, Vec::<usize>::new());
     for node in selected.into_iter().chain(failed).chain(source.fullest) {
-        if chosen.len() < limit && chosen.iter().all(|it| host[*it] != host[node]) {
+        if chosen.len() < limit && chosen.iter().all(|it| representatives[*it] != representatives[node]) {
             chosen.push(node);
         }
     }
@@ -95,34 +95,34 @@ struct NodeLabel<'a> {
 impl NodeLabel<'_> {
     /// Places the node's badge and label, if they fit.
     fn place(&self, shard: &[&Disc], layout: &mut LabelLayout) -> Vec<Label> {
-        let (text, own) = (self.text, [self.disc]);
+        let (text, own_disc) = (self.text, [self.disc]);
         if text.badge.is_none() && self.label_text(text.state.as_ref(), 0, false).is_none() {
             return Vec::new();
         }
-        let mut spots = self.label_positions(self.disc);
-        let long = text.badge.clone().filter(|_| self.density == Density::Named);
-        let brief = text.badge.as_ref().and_then(LabelText::shorter);
+        let mut positions = self.label_positions(self.disc);
+        let full_badge = text.badge.clone().filter(|_| self.density == Density::Named);
+        let short_badge = text.badge.as_ref().and_then(LabelText::shorter);
         // On a narrow stage, the flag is the label's second line.
         let badge =
-            long.filter(|_| !is_narrow((self.stage.width, self.stage.height))).and_then(|long| {
-                [long]
+            full_badge.filter(|_| !is_narrow((self.stage.width, self.stage.height))).and_then(|full_badge| {
+                [full_badge]
                     .into_iter()
-                    .chain(brief.clone())
-                    .find_map(|it| self.beside(&own, it, &spots, layout))
+                    .chain(short_badge.clone())
+                    .find_map(|it| self.beside(&own_disc, it, &positions, layout))
             });
-        spots.splice(0..0, badge.iter().flat_map(|it| below_or_above(it.area, self.disc.at)));
-        let flag = brief.map(|it| it.lines()[0].clone()).filter(|_| badge.is_none());
+        positions.splice(0..0, badge.iter().flat_map(|it| below_or_above(it.area, self.disc.at)));
+        let flag = short_badge.map(|it| it.lines()[0].clone()).filter(|_| badge.is_none());
         let state = flag.or(text.state.clone());
-        let shard_spots: Vec<_> =
+        let shard_positions: Vec<_> =
             shard.iter().flat_map(|disc| self.label_positions(disc)).collect();
         let is_named = self.density == Density::Named;
         let mut attempt = |level: usize, is_shared: bool| {
             let state = state.as_ref().filter(|_| badge.is_none() || level != 1);
-            let words = self.label_text(state, level, is_shared)?;
+            let content = self.label_text(state, level, is_shared)?;
             if is_shared {
-                self.beside(shard, words, &shard_spots, layout)
+                self.beside(shard, content, &shard_positions, layout)
             } else {
-                self.beside(&own, words, &spots, layout)
+                self.beside(&own_disc, content, &positions, layout)
             }
         };
         // Beside a named replica, a label may have only the figure of their shard.
@@ -138,9 +138,9 @@ impl NodeLabel<'_> {
         });
         // A lesson's text refers to its fact, so that may stand inside the ring.
         let label = label.or_else(|| {
-            let words = LabelText::pill(text.fact.clone()?.text, "plain", "").beside(self.disc.at);
+            let content = LabelText::pill(text.fact.clone()?.text, "plain", "").beside(self.disc.at);
             layout.place(
-                &words,
+                &content,
                 &around(self.disc.at, self.disc.outer_radius() + 6.0, self.stage.ring.center),
             )
         });
@@ -177,12 +177,12 @@ impl NodeLabel<'_> {
         (!lines.is_empty()).then(|| LabelText::new(lines))
     }
 
-    /// Places text outside the ring, where the nearest disc is one of `own`.
+    /// Places text outside the ring, where the nearest disc is one of `own_discs`.
     fn beside(
         &self,
-        own: &[&Disc],
-        words: LabelText,
-        spots: &[LabelPosition],
+        own_discs: &[&Disc],
+        content: LabelText,
+        positions: &[LabelPosition],
         layout: &mut LabelLayout,
     ) -> Option<Label> {
         /// How much farther other discs must be from its edge, and how much nearer they may be to its middle.
@@ -193,23 +193,23 @@ impl NodeLabel<'_> {
             let gaps = |it: &Disc| {
                 (area.distance(it.at) - it.radius, area.middle().distance(it.at) - it.radius)
             };
-            let near = own
+            let own_gaps = own_discs
                 .iter()
                 .map(|it| gaps(it))
                 .fold((f64::MAX, f64::MAX), |a, b| (a.0.min(b.0), a.1.min(b.1)));
             let mut others =
-                discs.iter().filter(|it| own.iter().all(|own| own.ix != it.ix)).map(gaps);
+                discs.iter().filter(|it| own_discs.iter().all(|own_discs| own_discs.ix != it.ix)).map(gaps);
             ring.radius + ring.band_width / 2.0 + 2.0 < area.distance(ring.center)
                 && (is_tick
-                    || others.all(|it| near.0 + MARGINS.0 < it.0 && near.1 < it.1 + MARGINS.1))
+                    || others.all(|it| own_gaps.0 + MARGINS.0 < it.0 && own_gaps.1 < it.1 + MARGINS.1))
         };
         let is_healthy = self.text.state.is_none() && self.text.badge.is_none();
-        let words = if is_healthy && self.disc.typeface.is_some() {
-            words.without_overlap()
+        let content = if is_healthy && self.disc.typeface.is_some() {
+            content.without_overlap()
         } else {
-            words
+            content
         };
-        let label = layout.place_where(&words.inside((*width, *height)), spots, &fits)?;
+        let label = layout.place_where(&content.inside((*width, *height)), positions, &fits)?;
         // Among ticks a label is as near to the neighbours, so a line leads to its own.
         let end = label.area.nearest(self.disc.at);
         Some(Label {
@@ -226,7 +226,7 @@ impl NodeLabel<'_> {
             lines.filter(|it| it.0 == disc.at).map(|it| it.1).fold(disc.outer_radius(), f64::max);
         let (right, anchor_y) =
             ((disc.at.x + 1.0 - center.x).signum(), (disc.at.y - center.y).signum());
-        let mut spots = Vec::new();
+        let mut positions = Vec::new();
         let farther =
             [reach + 36.0, reach + 48.0].into_iter().filter(|_| self.density == Density::Ticks);
         for distance in [reach + 7.0, disc.outer_radius() + 3.5, reach + 16.0, reach + 26.0]
@@ -235,7 +235,7 @@ impl NodeLabel<'_> {
         {
             let mut add = |x: f64, y: f64, anchor, anchor_y| {
                 let at = Point { x: disc.at.x + x * distance, y: disc.at.y + y * distance };
-                spots.push(LabelPosition { at, anchor, anchor_y });
+                positions.push(LabelPosition { at, anchor, anchor_y });
             };
             let sides =
                 [right, -right].map(|x| (x, if 0.0 < x { Anchor::Start } else { Anchor::End }));
@@ -253,7 +253,7 @@ impl NodeLabel<'_> {
                 }
             }
         }
-        spots
+        positions
     }
 }
 
@@ -264,10 +264,10 @@ fn below_or_above(badge: Area, node: Point) -> [LabelPosition; 2] {
     } else {
         (badge.x + badge.width, Anchor::End)
     };
-    [(badge.y + badge.height + 3.5, 0.0), (badge.y - 3.5, 1.0)].map(|(y, down)| LabelPosition {
+    [(badge.y + badge.height + 3.5, 0.0), (badge.y - 3.5, 1.0)].map(|(y, anchor_share)| LabelPosition {
         at: Point { x, y },
         anchor,
-        anchor_y: down,
+        anchor_y: anchor_share,
     })
 }
 

@@ -85,21 +85,21 @@ impl LabelSource<'_> {
 
     /// Whether the slots are not divided evenly, as create divides them.
     fn has_changed_slots(&self) -> bool {
-        let even = u32::from(Slot::COUNT) / self.scene.service.owners().len().max(1) as u32;
-        self.slot_ranges.iter().any(|run| 1 < run.len().abs_diff(even))
+        let even_share = u32::from(Slot::COUNT) / self.scene.service.owners().len().max(1) as u32;
+        self.slot_ranges.iter().any(|range| 1 < range.len().abs_diff(even_share))
     }
 
     pub(super) fn slots(&self, node: usize) -> u32 {
-        self.slot_ranges.iter().filter(|run| run.owner == Some(node)).map(OwnedSlots::len).sum()
+        self.slot_ranges.iter().filter(|range| range.owner == Some(node)).map(OwnedSlots::len).sum()
     }
 
     pub(super) fn text(&self, node: usize) -> NodeText {
         let (lang, details) = (self.scene.lang, (self.details)(node));
         let (state, badge) = (self.state(node, &details), self.badge(node));
         // A node that takes requests keeps its share of them beside its state.
-        let is_out = state.is_some_and(|(_, tone)| tone == "bad")
+        let is_out_of_service = state.is_some_and(|(_, tone)| tone == "bad")
             || !self.scene.members.0[node].is_responsive();
-        let (figure, detail) = self.figure_and_detail(node, &details, is_out);
+        let (figure, detail) = self.figure_and_detail(node, &details, is_out_of_service);
         // A timer says more than a state that is no fault.
         let timer = details
             .timer
@@ -108,7 +108,7 @@ impl LabelSource<'_> {
         let state = timer.map(|it| (it, "wrn")).or(state.map(|(id, tone)| (word(lang, id), tone)));
         let has_slots = 0 < self.slots(node);
         let is_large = !is_narrow(self.scene.size) && self.scene.layout.density() == Density::Named;
-        let (title, second) = match (is_large, has_slots && badge.is_none()) {
+        let (title_typeface, second_typeface) = match (is_large, has_slots && badge.is_none()) {
             (true, true) => (Typeface::Title, Typeface::Bold),
             (true, false) => (Typeface::Bold, Typeface::Bold),
             (false, _) => (Typeface::Bold, Typeface::Small),
@@ -118,18 +118,19 @@ impl LabelSource<'_> {
             node,
             has_slots,
             badge,
-            figure: figure.map(|it| LabelLine::new(it, title, "")),
-            state: state.map(|(text, tone)| LabelLine::new(text, second, tone)),
-            detail: detail.map(|it| LabelLine::new(it, second, "sec light")),
+            figure: figure.map(|it| LabelLine::new(it, title_typeface, "")),
+            state: state.map(|(text, tone)| LabelLine::new(text, second_typeface, tone)),
+            detail: detail.map(|it| LabelLine::new(it, second_typeface, "sec light")),
             fact: details.fact.map(|it| LabelLine::new(it, Typeface::SmallBold, "")),
         }
     }
 
+    /// The label's main number, such as "95 keys", and the line below it, such as the node's role.
     fn figure_and_detail(
         &self,
         node: usize,
         details: &NodeDetails,
-        is_out: bool,
+        is_out_of_service: bool,
     ) -> (Option<String>, Option<String>) {
         let (lang, role, count) = (self.scene.lang, self.role(node), self.slots(node));
         if let Some(it) = self.scene.members.0[node].candidate {
@@ -140,7 +141,7 @@ impl LabelSource<'_> {
         let hides_slots = self.hides_counts || self.is_about_requests && !self.has_changed_slots();
         let slots =
             (0 < count && !hides_slots).then(|| text(lang, "data-slots", &count_args(count)));
-        match (details.share.filter(|_| !is_out), details.keys.clone()) {
+        match (details.share.filter(|_| !is_out_of_service), details.keys.clone()) {
             (Some(share), _) if self.names_roles() => {
                 (Some(text(lang, "data-share", &count_args(u32::from(share)))), role)
             }
@@ -198,12 +199,12 @@ impl LabelSource<'_> {
     /// The message id and the tone of what is unusual about a node.
     fn state(&self, node: usize, details: &NodeDetails) -> Option<(&'static str, &'static str)> {
         let (scene, member) = (self.scene, &self.scene.members.0[node]);
-        let answer =
-            self.slot_ranges.iter().find(|run| run.owner == Some(node)).map(|run| run.answer);
+        let status =
+            self.slot_ranges.iter().find(|range| range.owner == Some(node)).map(|range| range.answer);
         let can_reach = |master: usize| {
             scene.members.0[master].is_responsive() && !scene.is_link_blocked(node, master)
         };
-        Some(match (member.state, answer) {
+        Some(match (member.state, status) {
             (ProcessState::Off, _) => member.id.map(|_| ("tag-off", "bad"))?,
             (ProcessState::Paused, _) => ("tag-paused", "wrn"),
             (ProcessState::Loading, _) => ("tag-loading", "wrn"),
@@ -212,7 +213,7 @@ impl LabelSource<'_> {
             _ if scene.is_cut_off(node) => ("cut-off", "wrn"),
             (_, Some(_)) if details.is_unreachable => ("out-of-reach", "wrn"),
             (_, Some(SlotStatus::HELD)) => ("master-holds", "wrn"),
-            (_, Some(answer)) if answer.is_read_only() => ("master-read-only", "bad"),
+            (_, Some(status)) if status.is_read_only() => ("master-read-only", "bad"),
             (_, Some(SlotStatus::Refused(_))) => ("data-not-serving", "bad"),
             _ if self.hides(Detail::Roles) => return None,
             (_, Some(_)) if details.is_promoted => ("new-master", ""),
@@ -234,9 +235,9 @@ impl LabelSource<'_> {
         let Scene { members, shards, .. } = self.scene;
         let others =
             || (0..shards.len()).filter(|it| *it != master && shards[*it] == shards[master]);
-        let is_whole =
+        let shows_all_nodes =
             self.part.is_none_or(|part| part.visible_nodes.is_empty() && part.hidden.is_empty());
-        is_whole
+        shows_all_nodes
             && 0 < others().count()
             && others().all(|it| members.0[it].state == ProcessState::Off)
     }

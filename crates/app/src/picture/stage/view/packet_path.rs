@@ -74,13 +74,13 @@ impl Polyline {
 
     /// The point at the fraction `share` of the length, and the index of the next vertex.
     fn locate(&self, share: f64) -> (Point, usize) {
-        let mut left = share.clamp(0.0, 1.0) * self.length();
+        let mut remaining = share.clamp(0.0, 1.0) * self.length();
         for (nth, pair) in self.points.windows(2).enumerate() {
-            let part = pair[0].distance(pair[1]);
-            if left <= part {
-                return (pair[0].step_to(pair[1], left), nth + 1);
+            let segment_length = pair[0].distance(pair[1]);
+            if remaining <= segment_length {
+                return (pair[0].step_to(pair[1], remaining), nth + 1);
             }
-            left -= part;
+            remaining -= segment_length;
         }
         let last = self.points.len() - 1;
         (self.points[last], last)

@@ -12,7 +12,7 @@ use slotlab_common::primitives::order::Arrange;
 /// The outline around a subset of the nodes.
 pub(crate) struct PartitionBoundary<'a> {
     layout: &'a Layout,
-    /// Whether each seat is inside.
+    /// Whether each node is inside.
     inside: &'a [bool],
     /// The radius of the client's disc, if it is inside.
     client: Option<f64>,
@@ -41,12 +41,12 @@ impl<'a> PartitionBoundary<'a> {
         size: (f64, f64),
     ) -> PartitionBoundary<'a> {
         let offset = (layout.ring.radius * 0.08).clamp(OFFSET_RANGE.0, OFFSET_RANGE.1);
-        let ways = corridors(layout, inside, client.is_some());
+        let segments = corridors(layout, inside, client.is_some());
         let mut outline = PartitionBoundary {
             layout,
             inside,
             client,
-            corridors: ways,
+            corridors: segments,
             offset,
             lines: Vec::new(),
         };
@@ -59,7 +59,7 @@ impl<'a> PartitionBoundary<'a> {
         let mut lines = contour::lines(grid, &|at| outline.field_at(at));
         // A gap between two arms that has no node in it separates nothing.
         lines.retain(|line| {
-            2 < line.len() && layout.positions.iter().any(|seat| surrounds(line, seat.center))
+            2 < line.len() && layout.positions.iter().any(|position| surrounds(line, position.center))
                 || surrounds(line, layout.ring.center) && client.is_some()
         });
         lines.arrange_by(|line| std::cmp::Reverse(line.len()));
@@ -77,26 +77,26 @@ impl<'a> PartitionBoundary<'a> {
     /// The nodes inside: each one's centre, and a radius in pixels that reaches beyond the line.
     pub(crate) fn inner_circles(&self) -> Vec<(Point, f64)> {
         let inside = self.layout.positions.iter().zip(self.inside).filter(|(_, inside)| **inside);
-        inside.map(|(seat, _)| (seat.center, seat.radius + self.offset + 2.0)).collect()
+        inside.map(|(position, _)| (position.center, position.radius + self.offset + 2.0)).collect()
     }
     /// The field whose zero contour is the outline. It is negative inside.
     fn field_at(&self, at: Point) -> Option<f64> {
-        let (mut near, mut far) = (f64::MAX, f64::MAX);
-        for (seat, inside) in self.layout.positions.iter().zip(self.inside) {
-            let side = if *inside { &mut near } else { &mut far };
-            *side = side.min(seat.center.distance(at) - seat.radius);
+        let (mut to_inside, mut to_outside) = (f64::MAX, f64::MAX);
+        for (position, inside) in self.layout.positions.iter().zip(self.inside) {
+            let side = if *inside { &mut to_inside } else { &mut to_outside };
+            *side = side.min(position.center.distance(at) - position.radius);
         }
         let arm = self
             .corridors
             .iter()
-            .map(|way| distance_to_segment(*way, at) - self.offset * 0.7)
-            .fold(near, f64::min);
+            .map(|segment| distance_to_segment(*segment, at) - self.offset * 0.7)
+            .fold(to_inside, f64::min);
         let client =
             self.client.map_or(f64::MAX, |radius| self.layout.ring.center.distance(at) - radius);
         // A smooth minimum rounds the corners between the client and its arms.
         let overlap = (2.0 * ROUNDING - (arm - client).abs()).max(0.0);
-        let near = arm.min(client) - overlap * overlap / (8.0 * ROUNDING);
-        Some(near - far.min(self.offset))
+        let to_inside = arm.min(client) - overlap * overlap / (8.0 * ROUNDING);
+        Some(to_inside - to_outside.min(self.offset))
     }
 }
 
@@ -118,41 +118,41 @@ fn distance_to_segment((a, b): Segment, at: Point) -> f64 {
 
 /// The shortest unobstructed corridors that connect all the inner nodes. The client has its own to each on the ring.
 fn corridors(layout: &Layout, inside: &[bool], has_client: bool) -> Vec<Segment> {
-    let side = |which: bool| {
-        let seats = layout.positions.iter().zip(inside);
-        seats.filter(move |(_, inside)| **inside == which).map(|(seat, _)| seat)
+    let side = |is_inside: bool| {
+        let discs = layout.positions.iter().zip(inside);
+        discs.filter(move |(_, inside)| **inside == is_inside).map(|(position, _)| position)
     };
     let center =
         DiscPosition { center: layout.ring.center, radius: 0.0, angle: 0.0, on_ring: false };
     let mut group: Vec<&DiscPosition> =
         has_client.then_some(&center).into_iter().chain(side(true)).collect();
     let others: Vec<&DiscPosition> = side(false).collect();
-    // The nodes of a shard that is drawn as a tick share one seat.
+    // The nodes of a shard that is drawn as a tick share one position.
     group.arrange_by(|it| (it.center != center.center, it.center.x as u32, it.center.y as u32));
     group.dedup_by(|a, b| a.center == b.center);
     // Kruskal's algorithm: take the corridors from the shortest on, if they join two groups that are not connected yet.
     let pairs = (0..group.len()).flat_map(|a| (0..a).map(move |b| (a, b)));
-    let found = pairs.filter_map(|(a, b)| {
-        let ways = shortest_corridor(&layout.ring, group[a].center, group[b].center, &others)?;
+    let candidates = pairs.filter_map(|(a, b)| {
+        let segments = shortest_corridor(&layout.ring, group[a].center, group[b].center, &others)?;
         let is_arm = has_client && b == 0 && group[a].on_ring;
-        Some((if is_arm { 0.0 } else { length(&ways) }, (a, b), ways))
+        Some((if is_arm { 0.0 } else { length(&segments) }, (a, b), segments))
     });
-    let mut found: Vec<_> = found.collect();
-    found.arrange(|a, b| a.0.total_cmp(&b.0));
-    let mut parts: Vec<usize> = (0..group.len()).collect();
-    let mut taken = Vec::new();
-    for (_, (a, b), ways) in found {
-        let (one, other) = (parts[a], parts[b]);
+    let mut candidates: Vec<_> = candidates.collect();
+    candidates.arrange(|a, b| a.0.total_cmp(&b.0));
+    let mut components: Vec<usize> = (0..group.len()).collect();
+    let mut chosen = Vec::new();
+    for (_, (a, b), segments) in candidates {
+        let (one, other) = (components[a], components[b]);
         if one != other {
-            parts.iter_mut().filter(|part| **part == one).for_each(|part| *part = other);
-            taken.extend(ways);
+            components.iter_mut().filter(|component| **component == one).for_each(|component| *component = other);
+            chosen.extend(segments);
         }
     }
-    taken
+    chosen
 }
 
-fn length(ways: &[Segment]) -> f64 {
-    ways.iter().map(|(a, b)| a.distance(*b)).sum()
+fn length(segments: &[Segment]) -> f64 {
+    segments.iter().map(|(a, b)| a.distance(*b)).sum()
 }
 
 /// The shortest corridor between two nodes that avoids `others`: straight, or with one bend inside the ring.
@@ -162,13 +162,13 @@ fn shortest_corridor(
     to: Point,
     others: &[&DiscPosition],
 ) -> Option<Vec<Segment>> {
-    let clear = (ring.radius * 0.07).clamp(8.0, 16.0);
-    let free = |way: &Segment| {
-        others.iter().all(|seat| seat.radius + clear < distance_to_segment(*way, seat.center))
+    let clearance = (ring.radius * 0.07).clamp(8.0, 16.0);
+    let free = |segment: &Segment| {
+        others.iter().all(|position| position.radius + clearance < distance_to_segment(*segment, position.center))
     };
     let around = (0..12).map(|hour| ring.center.polar(f64::from(hour) * 30.0, ring.radius * 0.6));
-    let bent = around.chain([ring.center]).map(|over| vec![(from, over), (over, to)]);
-    let ways = [vec![(from, to)]].into_iter().chain(bent);
-    let free = ways.filter(|ways| ways.iter().all(free));
+    let bent = around.chain([ring.center]).map(|bend| vec![(from, bend), (bend, to)]);
+    let segments = [vec![(from, to)]].into_iter().chain(bent);
+    let free = segments.filter(|segments| segments.iter().all(free));
     free.min_by(|a, b| length(a).total_cmp(&length(b)))
 }

@@ -57,8 +57,8 @@ impl Scene<'_> {
         self.blocked_links.blocks(one, other) || self.blocked_links.blocks(other, one)
     }
     /// Whether network rules cut a server off from the majority of the masters.
-    pub fn is_cut_off(&self, place: usize) -> bool {
-        self.service.cut_off.contains(&self.members.0[place].ix)
+    pub fn is_cut_off(&self, node: usize) -> bool {
+        self.service.cut_off.contains(&self.members.0[node].ix)
     }
     /// The PFAIL and FAIL flags for a server. Observers that are cut off are ignored, and so are flags for a running
     /// server that is only cut off by a partition.
@@ -71,7 +71,7 @@ impl Scene<'_> {
     /// The centre of a tooltip's top edge. The tooltip is below its subject, or above it if there is no room, and stays
     /// inside the stage.
     pub fn tooltip_at(&self, at: Point, radius: f64) -> (f64, f64) {
-        /// Half of the widest tip, and its height, in pixels.
+        /// Half of the widest tooltip, and its height, in pixels.
         const HALF: f64 = 140.0;
         const TALL: f64 = 64.0;
         let (width, height) = self.size;

@@ -40,12 +40,12 @@ pub(crate) fn of_part(session: &Session, run: &Run, part: &PartView) -> Vec<Name
     let typed = typed_keys(run, &session.lessons);
     let typed = session.learning.input.key().into_iter().chain(typed.iter().map(|key| &key[..]));
     let declared = part.followed_key.iter().chain(&part.keys).map(String::as_bytes);
-    let hidden =
+    let hidden_key =
         part.followed_key.as_deref().filter(|_| part.hides(Detail::Result)).map(str::as_bytes);
-    let empty = |slot: &Slot| NamedSlot { slot: *slot, keys: Vec::new() };
-    let keys = declared.chain(typed).filter(|key| Some(*key) != hidden);
+    let without_keys = |slot: &Slot| NamedSlot { slot: *slot, keys: Vec::new() };
+    let keys = declared.chain(typed).filter(|key| Some(*key) != hidden_key);
     add(
-        part.highlighted_slots.iter().map(empty).collect(),
+        part.highlighted_slots.iter().map(without_keys).collect(),
         &mut keys.map(|key| (key, Slot::of(key))),
     )
 }
@@ -66,21 +66,22 @@ pub(crate) fn tick(stage: &Stage, slot: Slot) -> String {
     radial_line(ring, angle, -half - 5.0, if is_covered { -half - 2.0 } else { half })
 }
 
-fn add(mut named: Vec<NamedSlot>, keys: &mut dyn Iterator<Item = (&[u8], Slot)>) -> Vec<NamedSlot> {
+/// Adds each key to the entry of its slot. A new slot gets an entry only up to `MAX_SLOTS`.
+fn add(mut slots: Vec<NamedSlot>, keys: &mut dyn Iterator<Item = (&[u8], Slot)>) -> Vec<NamedSlot> {
     for (key, slot) in keys {
         let key = argument(key);
-        match named.iter().position(|it| it.slot == slot) {
-            Some(index) if !named[index].keys.contains(&key) => named[index].keys.push(key),
-            None if named.len() < MAX_SLOTS => named.push(NamedSlot { slot, keys: vec![key] }),
+        match slots.iter().position(|it| it.slot == slot) {
+            Some(index) if !slots[index].keys.contains(&key) => slots[index].keys.push(key),
+            None if slots.len() < MAX_SLOTS => slots.push(NamedSlot { slot, keys: vec![key] }),
             _ => {}
         }
     }
-    named
+    slots
 }
 
-pub(crate) fn table(frame: Frame, named: &[NamedSlot]) -> Option<Table> {
-    let rows = named.iter().map(|it| vec![it.slot.to_string(), it.keys.join(", ")]).collect();
-    (!named.is_empty()).then(|| frame.table("table-keys", &["hash-step-slot", "table-keys"], rows))
+pub(crate) fn table(frame: Frame, slots: &[NamedSlot]) -> Option<Table> {
+    let rows = slots.iter().map(|it| vec![it.slot.to_string(), it.keys.join(", ")]).collect();
+    (!slots.is_empty()).then(|| frame.table("table-keys", &["hash-step-slot", "table-keys"], rows))
 }
 
 impl NamedSlot {
@@ -101,37 +102,37 @@ impl NamedSlot {
     #[inline(never)]
     pub(crate) fn draw(&self, scene: &Scene<'_>, stage: &mut Stage, layout: &mut LabelLayout) {
         let (ring, slot) = (stage.ring, self.slot.number());
-        let inner = ring.radius - ring.band_width / 2.0;
-        let target = ring.center.polar(angle_of(slot), inner - 5.0);
+        let inner_radius = ring.radius - ring.band_width / 2.0;
+        let target = ring.center.polar(angle_of(slot), inner_radius - 5.0);
         let point = |step: i32| {
-            let [x, y] = [step % 17, step / 17].map(|it| f64::from(it - 8) * inner / 10.0);
+            let [x, y] = [step % 17, step / 17].map(|it| f64::from(it - 8) * inner_radius / 10.0);
             let at = Point { x: ring.center.x + x, y: ring.center.y + y };
-            (x.hypot(y) < inner - 20.0).then(|| (at.distance(target) as u32, at))
+            (x.hypot(y) < inner_radius - 20.0).then(|| (at.distance(target) as u32, at))
         };
         let mut grid: Vec<_> = (0..17 * 17).filter_map(point).collect();
         grid.arrange_by(|it| it.0);
-        let spots: Vec<_> = grid
+        let positions: Vec<_> = grid
             .iter()
             .map(|&(_, at)| LabelPosition { at, anchor: Anchor::Middle, anchor_y: 0.5 })
             .collect();
         let [long, short] = [true, false].map(|is_long| self.label_text(scene.lang, is_long));
         let shortest = short.shorter().unwrap_or(short.clone());
-        let fits = |area: &Area| area.max_distance(ring.center) < inner - 8.0;
+        let fits = |area: &Area| area.max_distance(ring.center) < inner_radius - 8.0;
         let variants = [long.off_ring(), short.off_ring(), shortest];
         let edge = ring.center.polar(angle_of(slot), ring.radius + ring.band_width / 2.0);
-        let outside = (!scene.client.name.is_empty()).then(|| {
+        let outside_label = (!scene.client.name.is_empty()).then(|| {
             let is_clear = |area: &Area| {
                 let line = (edge, area.nearest(edge));
                 stage.discs.iter().all(|it| !square(it.at, it.radius).is_crossed(line))
             };
-            let spots = outside_slot(&ring, angle_of(slot));
-            variants.iter().find_map(|it| layout.place_where(&it.off_ring(), &spots, &is_clear))
+            let positions = outside_slot(&ring, angle_of(slot));
+            variants.iter().find_map(|it| layout.place_where(&it.off_ring(), &positions, &is_clear))
         });
-        let inside = |layout: &mut LabelLayout| {
-            variants.iter().find_map(|it| layout.place_where(it, &spots, &fits))
+        let place_inside = |layout: &mut LabelLayout| {
+            variants.iter().find_map(|it| layout.place_where(it, &positions, &fits))
         };
         let placed =
-            outside.flatten().map(|it| (it, edge)).or_else(|| Some((inside(layout)?, target)));
+            outside_label.flatten().map(|it| (it, edge)).or_else(|| Some((place_inside(layout)?, target)));
         if let Some((label, target)) = placed {
             let end = label.area.nearest(target);
             layout.avoid(target, end);
@@ -174,17 +175,17 @@ impl NamedSlot {
         let point =
             |offset: f64| ring.center.polar(angle_of(self.slot.number()), ring.radius + offset);
         let offsets = [12.0, 28.0, -12.0, -28.0, 52.0, -52.0];
-        let spots =
+        let positions =
             offsets.map(|it: f64| around(point(it + half.copysign(it)), 0.0, point(0.0))).concat();
         let label = [true, false]
             .into_iter()
-            .find_map(|is_long| layout.place(&self.label_text(lang, is_long), &spots));
+            .find_map(|is_long| layout.place(&self.label_text(lang, is_long), &positions));
         let is_inside =
             label.as_ref().is_some_and(|it| it.area.middle().distance(ring.center) < ring.radius);
-        let near = if is_inside { -half } else { half };
+        let band_edge = if is_inside { -half } else { half };
         let end: Point =
-            label.as_ref().map_or(point(near), |it| it.area.expanded(2.0).nearest(point(near)));
-        layout.avoid(point(near), end);
-        (format!("M{}L{}L{}", point(-near).svg(), point(near).svg(), end.svg()), label)
+            label.as_ref().map_or(point(band_edge), |it| it.area.expanded(2.0).nearest(point(band_edge)));
+        layout.avoid(point(band_edge), end);
+        (format!("M{}L{}L{}", point(-band_edge).svg(), point(band_edge).svg(), end.svg()), label)
     }
 }

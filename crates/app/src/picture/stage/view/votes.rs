@@ -28,13 +28,13 @@ pub(super) fn last(run: &Run, since: usize) -> Option<Election> {
 }
 
 /// The election with which this replica was promoted at that time.
-pub(super) fn of_promotion(run: &Run, (by, at): (ContainerIx, Time)) -> Option<Election> {
+pub(super) fn of_promotion(run: &Run, (replica, at): (ContainerIx, Time)) -> Option<Election> {
     let log = run.log();
     // A takeover wins no election, but may follow one that has failed.
     let mut promotion =
         log[log.partition_point(|it| it.at < at)..].iter().take_while(|it| it.at == at);
     promotion.find(|it| matches!(it.server_event(), Some(ServerEvent::ElectionWon { .. })))?;
-    Some(last_of(run, by, 0)?.1)
+    Some(last_of(run, replica, 0)?.1)
 }
 
 /// The last election of one candidate, with the log index of its last vote.
@@ -63,11 +63,11 @@ impl Election {
         stage: &mut Stage,
         layout: &mut LabelLayout,
     ) {
-        let seat = |ix| stage.positions.iter().find(|seat| seat.0 == ix).copied();
-        let Some((_, to, radius)) = seat(self.candidate) else { return };
+        let position = |ix| stage.positions.iter().find(|position| position.0 == ix).copied();
+        let Some((_, to, radius)) = position(self.candidate) else { return };
         let is_on_ring = scene.layout.positions.iter().any(|it| it.center == to && it.on_ring);
         let first_share = if is_on_ring { 0.45 } else { 0.25 };
-        for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| seat(*ix)) {
+        for (voter, from, from_radius) in self.voters.iter().filter_map(|ix| position(*ix)) {
             // To a candidate outside the ring they cross it at the candidate's angle, clear of its failed master.
             let bend = stage.ring.center.lerp(to, 0.25);
             let curve = if is_on_ring {
@@ -84,13 +84,13 @@ impl Election {
                 ("candidate", run.name_of(self.candidate).into()),
             ];
             stage.aria_label += &format!(" {}.", text(scene.lang, "picture-voted", &args));
-            let spots = [first_share, 0.35, 0.15, 0.45, 0.55].map(|it| LabelPosition {
+            let label_positions = [first_share, 0.35, 0.15, 0.45, 0.55].map(|it| LabelPosition {
                 at: at(it),
                 anchor: Anchor::Middle,
                 anchor_y: 0.5,
             });
-            let words = LabelText::pill(word(scene.lang, "picture-vote"), "plain", "");
-            stage.labels.extend(layout.place(&words, &spots));
+            let label_text = LabelText::pill(word(scene.lang, "picture-vote"), "plain", "");
+            stage.labels.extend(layout.place(&label_text, &label_positions));
         }
     }
 }

@@ -20,15 +20,15 @@ const MAX_SILENT: usize = 8;
 /// The timers that are drawn, each with the index of its member. Above six shards there is only the fullest one.
 pub(super) fn timers(run: &Run, scene: &Scene<'_>) -> Vec<(usize, Timer)> {
     let (members, is_large) = (scene.members, scene.layout.density() != Density::Named);
-    let all = 0..members.0.len();
+    let all_nodes = 0..members.0.len();
     let is_silent = |it: &usize| !members.0[*it].is_responsive() || scene.is_cut_off(*it);
     let peers: Vec<usize> = if is_large {
-        all.clone().filter(is_silent).take(MAX_SILENT).collect()
+        all_nodes.clone().filter(is_silent).take(MAX_SILENT).collect()
     } else {
-        all.clone().collect()
+        all_nodes.clone().collect()
     };
-    let drawn = all.filter(|it| !peers.is_empty() && scene.layout.representative[*it] == *it);
-    let timers = drawn.filter_map(|node| Some((node, timers::of(run, members, node, &peers)?)));
+    let drawn_nodes = all_nodes.filter(|it| !peers.is_empty() && scene.layout.representative[*it] == *it);
+    let timers = drawn_nodes.filter_map(|node| Some((node, timers::of(run, members, node, &peers)?)));
     if is_large {
         timers.max_by_key(|(_, it)| (it.elapsed < it.total, it.elapsed)).into_iter().collect()
     } else {
@@ -63,9 +63,9 @@ pub(super) fn label(scene: &Scene<'_>, timer: Timer) -> String {
 pub(super) fn arcs(scene: &Scene<'_>, timers: &[(usize, Timer)]) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (node, timer) in timers {
-        let (seat, share) =
+        let (position, share) =
             (scene.layout.positions[*node], timer.elapsed.0 as f64 / timer.total.0.max(1) as f64);
-        let arc = |to: f64| geometry::arc(seat.center, seat.radius + GAP, 0.0, to);
+        let arc = |to: f64| geometry::arc(position.center, position.radius + GAP, 0.0, to);
         let kind = if matches!(timer.kind, TimerKind::Ping(_)) { "ping" } else { "election" };
         shapes.push(Shape::Path("timer-track".into(), arc(360.0)));
         shapes.push(Shape::Path(format!("timer {kind}"), arc(360.0 * share)));
@@ -96,13 +96,13 @@ pub(super) fn pings(
             .trimmed(from.radius + GAP + 2.0, to.radius + 8.0);
         shapes.push(Shape::Path("ping-line".into(), path.path()));
         shapes.push(pill("ping-end", path.at(1.0), 7.0, 7.0));
-        let spots = [0.5, 0.4, 0.6].map(|it| LabelPosition {
+        let label_positions = [0.5, 0.4, 0.6].map(|it| LabelPosition {
             at: path.at(it),
             anchor: Anchor::Middle,
             anchor_y: 0.5,
         });
-        let words = LabelText::pill(word(scene.lang, "timer-unanswered"), "plain", "wrn");
-        stage.labels.extend(layout.place(&words, &spots));
+        let label_text = LabelText::pill(word(scene.lang, "timer-unanswered"), "plain", "wrn");
+        stage.labels.extend(layout.place(&label_text, &label_positions));
         if let Some(disc) = stage.discs.iter_mut().find(|it| it.ix == member.ix) {
             let args = [("who", scene.members.0[peer].name.as_str().into())];
             disc.aria_label += &format!(", {}", text(scene.lang, "timer-spoken", &args));

@@ -60,14 +60,14 @@ impl Explanation<'_> {
             return self.without_fault(&state);
         };
         let story = incident.story(run);
-        let cluster = cluster_downtime(story.as_ref(), run.world().now());
+        let cluster_outage = cluster_downtime(story.as_ref(), run.world().now());
         let unavailable = unavailable_master(run);
         let args = [
             ("old", run.name_of(unavailable.unwrap_or(incident.node)).into()),
-            ("cluster", wording::downtime(lang, cluster).into()),
+            ("cluster", wording::downtime(lang, cluster_outage).into()),
             ("application", wording::downtime(lang, impact.downtime).into()),
         ];
-        let (title, sentence) = match (cluster, impact.downtime) {
+        let (title, sentence) = match (cluster_outage, impact.downtime) {
             _ if unavailable.is_some() => {
                 ("application-cluster-down", Some("application-no-master"))
             }
@@ -98,6 +98,7 @@ impl Explanation<'_> {
         calls.filter(|it| it.client == state.id && since < Some(it.started_at)).any(has_failed)
     }
 
+    /// Explains a run without an incident, and returns the message ID of the headline.
     fn without_fault(&mut self, state: &ClientState) -> &'static str {
         if self.pending_call(state) || self.has_errors_since(state, None) {
             return "application-failing";

@@ -13,10 +13,10 @@ use slotlab_engine::story::Story;
 pub(crate) fn summary_rows(lang: Lang, run: &Run, story: &Story) -> Vec<(String, String)> {
     let Some(impact) = Incident::of(run, story).impact(run) else { return Vec::new() };
     let downtime = (word(lang, "application-downtime"), wording::downtime(lang, impact.downtime));
-    let bound = if story.has_partial_counts() { "≥ " } else { "" };
+    let at_least = if story.has_partial_counts() { "≥ " } else { "" };
     let flags = impact.flags.iter();
     let flags = flags
-        .map(|it| (wording::flag(lang, "application-flag-row", *it), format!("{bound}{}", it.1)));
+        .map(|it| (wording::flag(lang, "application-flag-row", *it), format!("{at_least}{}", it.1)));
     [downtime].into_iter().chain(flags).collect()
 }
 
@@ -50,6 +50,7 @@ pub(crate) fn log_lines(lang: Lang, run: &Run, max: usize) -> Vec<(Time, String)
     events.take(max).map(line).collect()
 }
 
+/// The time and message ID of each notable event of a call: a long wait, applied twice, failed but applied.
 fn events(call: &Operation, now: Time) -> impl Iterator<Item = (Time, &'static str)> {
     let applied = call.attempts.iter().filter_map(|it| Some(it.applied.as_ref()?.at)).max();
     let waited = Some(call.started_at + LONG_WAIT).filter(|at| *at < call.ended_at.unwrap_or(now));

@@ -107,9 +107,9 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
     };
     view.notes.extend(skipped.and_then(|(_, actions)| skipped_note(lang, run, actions, 0)));
     if let Some(edited) = session.edited_client() {
-        let own = session.client().filter(|own| own.preset() == edited.preset());
+        let run_client = session.client().filter(|run_client| run_client.preset() == edited.preset());
         let options = edited.preset().options.iter();
-        view.options = options.map(|it| option_row(lang, it, own.as_ref(), &edited)).collect();
+        view.options = options.map(|it| option_row(lang, it, run_client.as_ref(), &edited)).collect();
         view.snippet = snippet_view(session, run, &edited);
         // Both runs of a replay are shown, so both clients get their notes.
         for note in session
@@ -138,6 +138,7 @@ fn calls(run: &Run, incident: Option<Incident>) -> Vec<&Operation> {
     run.application_calls().filter(|call| Some(call.client) == client).collect()
 }
 
+/// A row for each error that callers got, with its count such as "3×", the most frequent first.
 fn errors(lang: Lang, run: &Run, calls: &[&Operation]) -> Vec<(String, String)> {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     for error in calls.iter().filter_map(|call| call.caller_error()) {
@@ -149,18 +150,18 @@ fn errors(lang: Lang, run: &Run, calls: &[&Operation]) -> Vec<(String, String)> 
         let others = rows.drain(MAX_ERRORS..).map(|(_, count)| count).sum();
         rows.push((word(lang, "application-other-errors"), others));
     }
-    let bound = if 0 < run.world().history().dropped() { "≥ " } else { "" };
-    rows.into_iter().map(|(error, count)| (error, format!("{bound}{count}×"))).collect()
+    let at_least = if 0 < run.world().history().dropped() { "≥ " } else { "" };
+    rows.into_iter().map(|(error, count)| (error, format!("{at_least}{count}×"))).collect()
 }
 
-/// `own` is this run's client, if it is the same library as the `edited` one.
+/// `run_client` is this run's client, if it is the same library as the `edited` one.
 fn option_row(
     lang: Lang,
     option: &'static ClientOption,
-    own: Option<&ClientConfig>,
+    run_client: Option<&ClientConfig>,
     edited: &ClientConfig,
 ) -> OptionRow {
-    let (current, chosen) = (own.map(|config| config.value(option)), edited.value(option));
+    let (current, chosen) = (run_client.map(|config| config.value(option)), edited.value(option));
     let mut values = option.choices.to_vec();
     values.extend(current.into_iter().chain([chosen]).filter(|it| !option.choices.contains(it)));
     values.dedup();
@@ -181,19 +182,19 @@ fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<S
     let lang = session.page.lang;
     let seeds = run.shown_servers().iter().take(SNIPPET_SEEDS);
     let seeds: Vec<String> = seeds.map(|ix| host_access::address(run.world(), *ix)).collect();
-    let all = snippet::snippets(config, &seeds);
-    let index = session.simulation.application.snippet.min(all.len().checked_sub(1)?);
-    let formats = all.iter().enumerate();
+    let variants = snippet::snippets(config, &seeds);
+    let index = session.simulation.application.snippet.min(variants.len().checked_sub(1)?);
+    let formats = variants.iter().enumerate();
     let formats = formats.map(|(nth, it)| {
         choice(it.title.to_owned(), ApplicationMessage::Snippet(nth), nth == index)
     });
     let is_replay =
         session.simulation.replays.change().is_some_and(|change| change.client().is_some());
-    let status = if all[index].was_run { "application-was-run" } else { "application-not-run" };
+    let status = if variants[index].was_run { "application-was-run" } else { "application-not-run" };
     Some(SnippetView {
         title: word(lang, if is_replay { "replay-settings" } else { "application-settings" }),
         formats: formats.collect(),
-        code: all[index].code.clone(),
+        code: variants[index].code.clone(),
         status: word(lang, status),
     })
 }

@@ -37,18 +37,18 @@ pub fn awaited_server(run: &Run, client: ClientId) -> Option<ContainerIx> {
 /// The time at which the server became unavailable: when it exited or froze, or when the blocking rule was added.
 pub fn unavailable_since(run: &Run, at: Place, node: ContainerIx, why: NoReplyReason) -> Time {
     let log = run.log();
-    let is = |kind: &EntryKind| match (why, kind) {
+    let is_cause = |kind: &EntryKind| match (why, kind) {
         (
             NoReplyReason::NotRunning | NoReplyReason::Loading,
             EntryKind::Container(ContainerEvent::Exited(_) | ContainerEvent::PowerLost),
         )
         | (NoReplyReason::Paused, EntryKind::Container(ContainerEvent::Paused)) => true,
         (NoReplyReason::Partitioned, EntryKind::Action(Action::Rule(rule))) => {
-            let there = Place::Container(node);
-            let meets = |from, to| rule.matches(from, to, Port::Client);
-            let stops =
+            let server = Place::Container(node);
+            let applies_to = |from, to| rule.matches(from, to, Port::Client);
+            let blocks =
                 matches!(rule.verdict, RuleEffect::Drop | RuleEffect::Reject | RuleEffect::Reset);
-            stops && (meets(at, there) || meets(there, at))
+            blocks && (applies_to(at, server) || applies_to(server, at))
         }
         (
             NoReplyReason::Unroutable,
@@ -58,14 +58,14 @@ pub fn unavailable_since(run: &Run, at: Place, node: ContainerIx, why: NoReplyRe
         ) => true,
         _ => false,
     };
-    let about = match why {
+    let candidates = match why {
         NoReplyReason::NotRunning | NoReplyReason::Loading | NoReplyReason::Paused => {
             run.index().of(node)
         }
         _ => run.index().at_least(crate::simulation::run::log_importance::Importance::Major),
     };
-    let mut last = until(about, log.len()).iter().rev().map(|&place| &log[place]);
-    last.find(|entry| is(&entry.kind)).map_or(run.start(), |entry| entry.at)
+    let mut newest_first = until(candidates, log.len()).iter().rev().map(|&log_index| &log[log_index]);
+    newest_first.find(|entry| is_cause(&entry.kind)).map_or(run.start(), |entry| entry.at)
 }
 
 /// The server that a `redis-cli` is connected to, or was.

@@ -197,9 +197,9 @@ pub fn parse(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
     let mut stages = stages.as_slice();
     if let [first, rest @ ..] = stages
         && !rest.is_empty()
-        && let Some(said) = echo_output(first)
+        && let Some(echoed) = echo_output(first)
     {
-        (stdin, stages) = (Some(said), rest);
+        (stdin, stages) = (Some(echoed), rest);
     }
     let [words, filters @ ..] = stages else { return None };
     let filters: Vec<Filter> = filters.iter().filter_map(|words| Filter::parse(words)).collect();
@@ -208,10 +208,10 @@ pub fn parse(line: &str, spec: &Spec, at: Place) -> Option<PipedCommand> {
 }
 
 /// Adjusts a command for its place in a pipeline: piped input or output leaves `redis-cli` without a terminal.
-fn piped(command: ConsoleCommand, input: Option<String>, output: bool) -> ConsoleCommand {
+fn piped(command: ConsoleCommand, input: Option<String>, is_output_piped: bool) -> ConsoleCommand {
     match command {
         ConsoleCommand::Cli { place, argv, stdin, has_tty } => {
-            let has_tty = has_tty && input.is_none() && !output;
+            let has_tty = has_tty && input.is_none() && !is_output_piped;
             ConsoleCommand::Cli { place, argv, stdin: input.or(stdin), has_tty }
         }
         other => other,
@@ -236,12 +236,12 @@ pub fn of_words(words: &[String], spec: &Spec, place: Place) -> ConsoleCommand {
     let Some((name, rest)) = words.split_first() else {
         return ConsoleCommand::Output(String::new());
     };
-    let inside = matches!(place, Place::Container(_));
+    let is_in_container = matches!(place, Place::Container(_));
     match name.rsplit('/').next().unwrap_or(name) {
         "redis-cli" | "valkey-cli" => {
             ConsoleCommand::Cli { place, argv: rest.to_vec(), stdin: None, has_tty: true }
         }
-        "docker" | "docker-compose" if !inside => {
+        "docker" | "docker-compose" if !is_in_container => {
             docker(words, spec).unwrap_or_else(|failure| match failure {
                 Failure::NotSimulated(what) => ConsoleCommand::Unknown(Unknown::Docker(what)),
                 Failure::Error(text) => ConsoleCommand::Output(text),
@@ -256,10 +256,10 @@ pub fn of_words(words: &[String], spec: &Spec, place: Place) -> ConsoleCommand {
         "ls" => ls(place, spec),
         "hostname" => hostname(place, spec),
         "echo" => ConsoleCommand::Output(rest.join(" ") + "\n"),
-        "pwd" => ConsoleCommand::Output(if inside { "/data\n" } else { "/home/slotlab\n" }.into()),
+        "pwd" => ConsoleCommand::Output(if is_in_container { "/data\n" } else { "/home/slotlab\n" }.into()),
         "sh" | "bash" => script(rest, spec, place),
         // Programs of the image run there as in a script.
-        own if inside && is_program(own) => {
+        program if is_in_container && is_program(program) => {
             let quoted = words.iter().map(|word| format!("'{}'", word.replace('\'', r"'\''")));
             let line: Vec<String> = quoted.collect();
             let argv = vec!["sh".to_owned(), "-c".to_owned(), line.join(" ")];
@@ -360,7 +360,7 @@ fn ls(at: Place, spec: &Spec) -> ConsoleCommand {
         return ConsoleCommand::Output("docker-compose.yml\n".into());
     };
     let mut files = String::new();
-    if let Some(Program::Server(server)) = spec.container(ix).map(|own| &own.program) {
+    if let Some(Program::Server(server)) = spec.container(ix).map(|it| &it.program) {
         files += if server.config.appendonly { "appendonlydir  " } else { "" };
         files += "dump.rdb  ";
         files += if server.config.cluster_enabled { "nodes.conf" } else { "" };

@@ -11,46 +11,46 @@ use slotlab_common::model::spec::Container;
 use slotlab_common::primitives::order::Gather;
 use std::collections::BTreeSet;
 
-/// The completions of `line`, in the order in which Tab cycles through them. `redis` is true at a `redis-cli` prompt.
-pub fn lines(run: &Run, line: &str, redis: bool) -> Vec<String> {
+/// The completions of `line`, in the order in which Tab cycles through them. `is_redis`: at a `redis-cli` prompt.
+pub fn lines(run: &Run, line: &str, is_redis: bool) -> Vec<String> {
     let start = line.rfind(char::is_whitespace).map_or(0, |at| at + 1);
     let (before, stem) = line.split_at(start);
-    let whole = |word: String| format!("{before}{word}");
-    if redis {
+    let whole_line = |word: String| format!("{before}{word}");
+    if is_redis {
         let names = commands(line);
         return if names.is_empty() {
-            keys(run, stem).into_iter().map(whole).collect()
+            keys(run, stem).into_iter().map(whole_line).collect()
         } else {
             names
         };
     }
     let words: Vec<&str> = before.split_whitespace().collect();
-    let fits = |word: &String| word.starts_with(stem) && word != stem;
-    let found: Vec<String> = next_words(run, &words).into_iter().filter(fits).collect();
+    let extends_stem = |word: &String| word.starts_with(stem) && word != stem;
+    let found: Vec<String> = next_words(run, &words).into_iter().filter(extends_stem).collect();
     let found = if found.is_empty() { docker_names(run, &words, stem) } else { found };
-    found.into_iter().map(whole).collect()
+    found.into_iter().map(whole_line).collect()
 }
 
 /// The Docker names of the servers whose name on the ring begins with `stem`, such as `redis-master-1` for 7001.
 fn docker_names(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
     let spec = run.world().spec();
     let name: fn(&Container) -> &String = match words {
-        ["docker", "compose", _, ..] | ["docker-compose", _, ..] => |own| &own.service,
-        ["docker", verb, ..] if *verb != "compose" => |own| &own.name,
+        ["docker", "compose", _, ..] | ["docker-compose", _, ..] => |it| &it.service,
+        ["docker", verb, ..] if *verb != "compose" => |it| &it.name,
         _ => return Vec::new(),
     };
-    let meant = run
+    let matching = run
         .shown_servers()
         .iter()
         .filter(|&&ix| !stem.is_empty() && run.name_of(ix).starts_with(stem));
-    meant.map(|ix| name(&spec.containers[usize::from(ix.0)]).clone()).collect()
+    matching.map(|ix| name(&spec.containers[usize::from(ix.0)]).clone()).collect()
 }
 
 /// The Redis commands that begin with `line`, in lowercase unless the line has capitals.
 fn commands(line: &str) -> Vec<String> {
-    let small = !line.contains(char::is_uppercase);
+    let is_lowercase = !line.contains(char::is_uppercase);
     let names = if line.trim().is_empty() { Vec::new() } else { help::complete(line) };
-    let cased = |name: String| if small { name.to_lowercase() } else { name };
+    let cased = |name: String| if is_lowercase { name.to_lowercase() } else { name };
     names.into_iter().map(cased).collect()
 }
 
@@ -70,11 +70,11 @@ fn next_words(run: &Run, words: &[&str]) -> Vec<String> {
     let owned = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect::<Vec<_>>();
     match words {
         [.., "-p"] => ports(spec),
-        [.., "-h"] => names(spec, |own| &own.service),
+        [.., "-h"] => names(spec, |it| &it.service),
         ["redis-cli", rest @ ..] => match rest {
             [.., "--cluster"] => {
                 let known =
-                    TABLE.iter().filter_map(|own| own.name.strip_prefix("redis-cli --cluster "));
+                    TABLE.iter().filter_map(|it| it.name.strip_prefix("redis-cli --cluster "));
                 known.map(str::to_owned).collect()
             }
             _ if rest.contains(&"--cluster") => {
@@ -85,20 +85,20 @@ fn next_words(run: &Run, words: &[&str]) -> Vec<String> {
                 owned(&["-c", "-h", "-p", "-a", "-n", "-r", "-i", "--raw", "--no-raw", "--cluster"])
             }
         },
-        ["docker", "compose", _, ..] | ["docker-compose", _, ..] => names(spec, |own| &own.service),
-        ["docker", verb, ..] if *verb != "compose" => names(spec, |own| &own.name),
+        ["docker", "compose", _, ..] | ["docker-compose", _, ..] => names(spec, |it| &it.service),
+        ["docker", verb, ..] if *verb != "compose" => names(spec, |it| &it.name),
         _ => subcommands(words),
     }
 }
 
 /// The next word of every command that begins with these.
 fn subcommands(words: &[&str]) -> Vec<String> {
-    let after = |own: &'static str| {
-        let mut name = own.split(' ');
+    let next_word = |it: &'static str| {
+        let mut name = it.split(' ');
         words.iter().all(|word| name.next() == Some(word)).then(|| name.next())?
     };
     let mut found: Vec<String> = Vec::new();
-    for word in TABLE.iter().filter_map(|own| after(own.name)) {
+    for word in TABLE.iter().filter_map(|it| next_word(it.name)) {
         if found.iter().all(|known| known != word) {
             found.push(word.to_owned());
         }
@@ -107,7 +107,7 @@ fn subcommands(words: &[&str]) -> Vec<String> {
 }
 
 fn names(spec: &Spec, name: fn(&Container) -> &String) -> Vec<String> {
-    spec.containers.iter().map(|own| name(own).clone()).collect()
+    spec.containers.iter().map(|it| name(it).clone()).collect()
 }
 
 fn ports(spec: &Spec) -> Vec<String> {

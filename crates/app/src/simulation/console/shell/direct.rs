@@ -54,9 +54,9 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
     let (call, words) = (docker_call(line), without_wrapper(&words));
     let session = world.shell_session(at);
     if let Some(call) = &call {
-        let is_home = session.is_none_or(|session| session.folder() == world.project_folder())
+        let is_in_project = session.is_none_or(|session| session.folder() == world.project_folder())
             && world.has_one_project();
-        if !call.has_only(&DIRECT_OPTIONS) || call.tool == DockerTool::Compose && !is_home {
+        if !call.has_only(&DIRECT_OPTIONS) || call.tool == DockerTool::Compose && !is_in_project {
             return false;
         }
     }
@@ -74,8 +74,8 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
         ConsoleCommand::Cli { .. } if world.spec().servers().next().is_none() => false,
         ConsoleCommand::Cli { .. } => {
             first == "redis-cli"
-                && session.is_none_or(|own| {
-                    !own.environment().keys().any(|name| name.starts_with("REDISCLI_"))
+                && session.is_none_or(|shell| {
+                    !shell.environment().keys().any(|name| name.starts_with("REDISCLI_"))
                 })
         }
         // Compose starts containers in the order of their dependencies, and `up` reads the files.

@@ -58,11 +58,11 @@ pub(crate) const INTERRUPT: &str = "\u{3}";
 
 /// The place where a shell line runs: that of the foreground shell. Without one, a `redis-cli` line runs where the
 /// prompt's `redis-cli` does, and everything else on the host.
-pub fn place(run: &Run, front: Foreground, line: &str) -> Place {
+pub fn place(run: &Run, foreground: Foreground, line: &str) -> Place {
     let mut words = line.split_whitespace();
     let is_cli = words.clone().any(|word| word.ends_with("-cli"))
         && !words.any(|word| word.contains("docker") || word.contains('$'));
-    match front {
+    match foreground {
         Foreground::Shell(at) => at,
         _ if !is_cli => Place::Host,
         Foreground::Cli(client) => {
@@ -90,10 +90,10 @@ pub fn prompt(spec: &Spec, at: Place) -> String {
 
 /// The prompt of a shell, with its current working directory.
 pub(crate) fn current_prompt(world: &World, at: Place) -> String {
-    let usual = prompt(world.spec(), at);
+    let default_prompt = prompt(world.spec(), at);
     world.shell_session(at).map_or_else(
-        || usual.clone(),
-        |session| usual.replace("/data#", &format!("{}#", session.folder())),
+        || default_prompt.clone(),
+        |session| default_prompt.replace("/data#", &format!("{}#", session.folder())),
     )
 }
 
@@ -120,11 +120,11 @@ pub(crate) fn evaluate_direct(run: &Run, line: &str, at: Place) -> LineResult {
     let Some(PipedCommand { command, filters }) = command::parse(line, spec, at) else {
         return reply_only(ShellReply::Text(String::new()));
     };
-    let docker = matches!(
+    let needs_docker = matches!(
         command,
         ConsoleCommand::Lifecycle(_) | ConsoleCommand::List(_) | ConsoleCommand::Logs(_)
     );
-    if docker && !run.world().has_docker() {
+    if needs_docker && !run.world().has_docker() {
         return reply_only(ShellReply::NoDocker);
     }
     match command {
@@ -186,6 +186,6 @@ pub fn filtered(text: String, filters: &[Filter]) -> String {
         return text;
     }
     let lines = text.lines().map(str::to_owned).collect();
-    let left = filters.iter().fold(lines, |lines: Vec<String>, filter| filter.apply(lines));
-    left.into_iter().map(|line| line + "\n").collect()
+    let kept_lines = filters.iter().fold(lines, |lines: Vec<String>, filter| filter.apply(lines));
+    kept_lines.into_iter().map(|line| line + "\n").collect()
 }

@@ -48,19 +48,19 @@ const MIN_SERVERS_FOR_REPLICAS: usize = 6;
 /// The minimum number of masters in a cluster.
 const MIN_MASTERS: usize = 3;
 
-/// The suggestion for the foreground program `front`.
-pub fn suggestion(run: &Run, front: Foreground, follow: bool) -> Option<Suggestion> {
-    if let Some(create) = create(run).filter(|_| may_type(run, front)) {
+/// The suggestion for the foreground program.
+pub fn suggestion(run: &Run, foreground: Foreground, follow: bool) -> Option<Suggestion> {
+    if let Some(create) = create(run).filter(|_| may_type(run, foreground)) {
         return Some(Suggestion::Line(create));
     }
-    if let Some(line) = reconnect_line(run, follow).filter(|_| may_type(run, front)) {
+    if let Some(line) = reconnect_line(run, follow).filter(|_| may_type(run, foreground)) {
         return Some(Suggestion::Line(line));
     }
-    match front {
-        Foreground::Cli(client) if may_type(run, front) => {
+    match foreground {
+        Foreground::Cli(client) if may_type(run, foreground) => {
             let at = place_of(run, client);
-            let on = connected_server(run, client).and_then(|node| suggest_fallback(run, at, node));
-            on.or_else(|| next_command(run).map(Suggestion::Line))
+            let fallback = connected_server(run, client).and_then(|node| suggest_fallback(run, at, node));
+            fallback.or_else(|| next_command(run).map(Suggestion::Line))
         }
         Foreground::Cli(client) => {
             if run.awaits(client, AwaitedInput::Confirmation) {
@@ -91,8 +91,8 @@ pub fn suggestion(run: &Run, front: Foreground, follow: bool) -> Option<Suggesti
 }
 
 /// Whether a new line would be a command, not an answer to a question.
-fn may_type(run: &Run, front: Foreground) -> bool {
-    let Foreground::Cli(client) = front else { return true };
+fn may_type(run: &Run, foreground: Foreground) -> bool {
+    let Foreground::Cli(client) = foreground else { return true };
     run.is_at_command(client)
 }
 
@@ -105,21 +105,21 @@ pub(crate) fn default_server(run: &Run) -> Option<ContainerIx> {
 /// The `--cluster create` command for this lab's servers, if they form no cluster and nothing will create one.
 pub fn create(run: &Run) -> Option<String> {
     let world = run.world();
-    let made =
+    let has_slots =
         |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
-    let alone = run.shown_placement().roles().iter().all(|part| *part == FutureRole::Unassigned);
-    if !alone || run.shown_servers().iter().any(made) || run.shown_servers().len() < MIN_MASTERS {
+    let are_unassigned = run.shown_placement().roles().iter().all(|role| *role == FutureRole::Unassigned);
+    if !are_unassigned || run.shown_servers().iter().any(has_slots) || run.shown_servers().len() < MIN_MASTERS {
         return None;
     }
-    let clustered = run.shown_servers().iter().all(|&ix| match world.spec().container(ix) {
-        Some(own) => {
-            matches!(&own.program, Program::Server(server) if server.config.cluster_enabled)
+    let is_cluster_enabled = run.shown_servers().iter().all(|&ix| match world.spec().container(ix) {
+        Some(server_container) => {
+            matches!(&server_container.program, Program::Server(server) if server.config.cluster_enabled)
         }
         None => false,
     });
     let servers = address::cluster_addresses(world.spec()).join(" ");
     let replicas = if run.shown_servers().len() < MIN_SERVERS_FOR_REPLICAS { 0 } else { 1 };
-    clustered.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
+    is_cluster_enabled.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
 }
 
 /// The place where a `redis-cli` runs. Inside a server's container, no network rule blocks it.
@@ -153,30 +153,30 @@ pub(crate) fn exec_line_for_unreachable(
     follow: bool,
 ) -> Option<String> {
     let (world, spec) = (run.world(), run.world().spec());
-    let outside = availability::silence_reason(run, command(spec, node, follow).0, node);
-    let shut = matches!(outside, Some(NoReplyReason::Partitioned | NoReplyReason::Unroutable))
+    let reason_outside = availability::silence_reason(run, command(spec, node, follow).0, node);
+    let is_blocked = matches!(reason_outside, Some(NoReplyReason::Partitioned | NoReplyReason::Unroutable))
         && !spec.is_host_only();
-    let answers = !matches!(world.local_slot_status(node), SlotStatus::Silent(_));
-    let port = address::port(spec, node).filter(|_| shut && answers)?;
-    let cluster = if follow { "-c " } else { "" };
-    Some(format!("docker exec -it {} redis-cli {cluster}-p {port}", run.container_name(node)))
+    let answers_locally = !matches!(world.local_slot_status(node), SlotStatus::Silent(_));
+    let port = address::port(spec, node).filter(|_| is_blocked && answers_locally)?;
+    let cluster_flag = if follow { "-c " } else { "" };
+    Some(format!("docker exec -it {} redis-cli {cluster_flag}-p {port}", run.container_name(node)))
 }
 
 /// The line for reconnecting after a missing password, or a redirection to a name that only containers can resolve.
 pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
     let &typed = until(run.index().typed(), log.len()).last()?;
-    let &shown = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
+    let &last_output = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
     let (EntryKind::Action(Action::Type { .. }), EntryKind::Output(_)) =
-        (&log[typed].kind, &log[shown].kind)
+        (&log[typed].kind, &log[last_output].kind)
     else {
         return None;
     };
     let sent = first_command(run, &log[typed])?;
     let is_unknown =
         matches!(last_response(sent), Some(Response::ConnectionFailed(why)) if why == UNKNOWN_HOST);
-    let is_lost = is_unknown && !spec.is_host_only();
-    if !is_lost && sent.error_code() != Some("NOAUTH") {
+    let is_unresolved = is_unknown && !spec.is_host_only();
+    if !is_unresolved && sent.error_code() != Some("NOAUTH") {
         return None;
     }
     let node = default_server(run)?;
@@ -184,10 +184,10 @@ pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let password = config
         .requirepass
         .as_ref()
-        .map(|own| format!(" -a {}", for_shell(own)))
+        .map(|secret| format!(" -a {}", for_shell(secret)))
         .unwrap_or_default();
     Some(match command(spec, node, follow) {
-        (Place::Host, argv) if !is_lost && !announces_container_name(spec, node) => {
+        (Place::Host, argv) if !is_unresolved && !announces_container_name(spec, node) => {
             format!("redis-cli {}{password}", argv.join(" "))
         }
         _ => format!(
@@ -221,26 +221,26 @@ fn slot_of(line: &str) -> Option<Slot> {
 /// Whether any other node would redirect this line to `silent`, where it would wait again.
 fn redirects_back(run: &Run, line: &str, silent: ContainerIx) -> bool {
     let Some(slot) = slot_of(line) else { return false };
-    let service = run.world().availability();
-    let span = service.of(slot);
+    let slot_availability = run.world().availability();
+    let span = slot_availability.of(slot);
     let waits = matches!(
         span.status,
         SlotStatus::Silent(NoReplyReason::Partitioned | NoReplyReason::Paused)
     );
-    span.owner == Some(silent) && waits && 0 < service.served()
+    span.owner == Some(silent) && waits && 0 < slot_availability.served()
 }
 
 /// The last line that was typed to a node, and whether it got no answer from one.
 fn last_typed(run: &Run) -> Option<(&str, bool)> {
     let log = run.log();
-    let &place = until(run.index().typed(), log.len()).last()?;
-    let EntryKind::Action(Action::Type { line, .. }) = &log[place].kind else { return None };
-    let is_silent = until(run.index().terminals(), log.len()).last() == Some(&place);
+    let &log_index = until(run.index().typed(), log.len()).last()?;
+    let EntryKind::Action(Action::Type { line, .. }) = &log[log_index].kind else { return None };
+    let is_silent = until(run.index().terminals(), log.len()).last() == Some(&log_index);
     let is_unanswered = |sent: &Operation| {
         sent.outcome == Outcome::Waiting && sent.was_redirected()
             || matches!(last_response(sent), Some(Response::ConnectionFailed(_)))
     };
-    Some((line, is_silent || first_command(run, &log[place]).is_some_and(is_unanswered)))
+    Some((line, is_silent || first_command(run, &log[log_index]).is_some_and(is_unanswered)))
 }
 
 fn last_response(operation: &Operation) -> Option<&Response> {
@@ -250,7 +250,7 @@ fn last_response(operation: &Operation) -> Option<&Response> {
 /// Whether the last line failed because the server had closed the prompt's connection.
 pub(crate) fn was_connection_closed(run: &Run) -> bool {
     let log = run.log();
-    let last = |places| until(places, log.len()).last().map(|&place| &log[place]);
+    let last = |indexes| until(indexes, log.len()).last().map(|&log_index| &log[log_index]);
     let (Some(typed), Some(shown)) = (last(run.index().typed()), last(run.index().terminals()))
     else {
         return false;
@@ -270,15 +270,15 @@ pub(crate) fn was_connection_closed(run: &Run) -> bool {
 /// Suggests `--cluster check` and then `--cluster fix` if slots have no owner, or their owner failed before the run.
 pub fn fix(run: &Run) -> Option<String> {
     let world = run.world();
-    let entry = default_server(run)?;
-    let (_, service) = run.timeline().availability().last()?;
-    let lost = service.count(|answer| answer == SlotStatus::Unowned);
+    let entry_node = default_server(run)?;
+    let (_, slot_availability) = run.timeline().availability().last()?;
+    let unowned = slot_availability.count(|answer| answer == SlotStatus::Unowned);
     let never_ran = |ix| world.state(ix) == ContainerState::Created;
-    let is_whole = lost == 0 && !service.owners().into_iter().any(never_ran);
-    if is_whole || world.node(entry)?.cluster().size() < 2 {
+    let is_covered = unowned == 0 && !slot_availability.owners().into_iter().any(never_ran);
+    if is_covered || world.node(entry_node)?.cluster().size() < 2 {
         return None;
     }
-    let place = world.spec().servers().position(|(ix, _)| ix == entry)?;
+    let place = world.spec().servers().position(|(ix, _)| ix == entry_node)?;
     let address = address::cluster_addresses(world.spec()).into_iter().nth(place)?;
     let log = run.log();
     let last = until(run.index().typed(), log.len()).last().map(|&place| &log[place].kind);
@@ -313,11 +313,11 @@ fn next_command(run: &Run) -> Option<String> {
     if typed.is_empty() {
         return Some(FIRST_COMMAND.to_owned());
     }
-    let mut lines = typed.iter().rev().filter_map(|&place| match &log[place].kind {
-        EntryKind::Action(Action::Type { line, .. }) => Some((place, line.as_str())),
+    let mut lines = typed.iter().rev().filter_map(|&log_index| match &log[log_index].kind {
+        EntryKind::Action(Action::Type { line, .. }) => Some((log_index, line.as_str())),
         _ => None,
     });
-    let (place, line) = lines.next()?;
+    let (log_index, line) = lines.next()?;
     // redis-cli only notices a restarted server when a line fails. Repeating the line reconnects.
     if was_connection_closed(run) {
         return Some(line.to_owned());
@@ -325,7 +325,7 @@ fn next_command(run: &Run) -> Option<String> {
     let mut words = line.split_whitespace();
     let (name, key) = (words.next()?.to_lowercase(), words.next()?);
     // Suggest reading a key again once something important has happened.
-    let since = run.index().at_least(crate::simulation::run::log_importance::Importance::Major);
-    let has_changed = until(since, log.len()).last().is_some_and(|&last| place < last);
+    let major_entries = run.index().at_least(crate::simulation::run::log_importance::Importance::Major);
+    let has_changed = until(major_entries, log.len()).last().is_some_and(|&last| log_index < last);
     (name == "set" || (name == "get" && has_changed)).then(|| format!("get {key}"))
 }

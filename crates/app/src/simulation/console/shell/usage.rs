@@ -69,25 +69,25 @@ pub const TABLE: &[Usage] = &[
     unlisted_row("help", ""),
 ];
 
-/// The arguments that are still to be typed after `line`, shown in grey behind it. `redis` is true at a `redis-cli`
+/// The arguments that are still to be typed after `line`, shown in grey behind it. `is_redis` is true at a `redis-cli`
 /// prompt.
-pub fn hint(line: &str, redis: bool) -> Option<String> {
+pub fn hint(line: &str, is_redis: bool) -> Option<String> {
     if line.trim().is_empty() {
         return None;
     }
-    if redis {
+    if is_redis {
         return help::hint(line);
     }
-    let own = find_usage(line)?;
-    let typed = line.split_whitespace().count() - own.name.split(' ').count();
+    let usage = find_usage(line)?;
+    let typed_args = line.split_whitespace().count() - usage.name.split(' ').count();
     let gap = if line.ends_with(' ') { "" } else { " " };
-    (typed == 0 && !own.arguments.is_empty()).then(|| format!("{gap}{}", own.arguments))
+    (typed_args == 0 && !usage.arguments.is_empty()).then(|| format!("{gap}{}", usage.arguments))
 }
 
 /// A sentence that describes the command in `line`; empty until its name has been typed.
-pub fn describe(lang: Lang, line: &str, redis: bool) -> String {
-    if !redis {
-        let description = find_usage(line).and_then(|own| own.description);
+pub fn describe(lang: Lang, line: &str, is_redis: bool) -> String {
+    if !is_redis {
+        let description = find_usage(line).and_then(|usage| usage.description);
         return description.map(|description| i18n::word(lang, description)).unwrap_or_default();
     }
     // `cluster` alone is no command yet, but has a sentence of its own.
@@ -98,12 +98,12 @@ pub fn describe(lang: Lang, line: &str, redis: bool) -> String {
 /// The usage of the shell command that `line` begins with.
 fn find_usage(line: &str) -> Option<&'static Usage> {
     let words: Vec<&str> = line.split_whitespace().collect();
-    let starts = |own: &&Usage| {
-        let mut name = own.name.split(' ');
+    let begins_line = |usage: &&Usage| {
+        let mut name = usage.name.split(' ');
         name.clone().count() <= words.len()
             && words.iter().all(|w| name.next().is_none_or(|n| n == *w))
     };
-    TABLE.iter().filter(starts).max_by_key(|own| own.name.len())
+    TABLE.iter().filter(begins_line).max_by_key(|usage| usage.name.len())
 }
 
 #[cfg(test)]

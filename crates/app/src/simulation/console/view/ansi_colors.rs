@@ -27,8 +27,8 @@ impl AnsiParser {
         push(&mut spans, &printable(pieces.next().unwrap_or_default()), self.0);
         for piece in pieces {
             let end = piece.find(|c: char| c.is_ascii_alphabetic());
-            let (order, rest) = piece.split_at(end.map_or(piece.len(), |end| end + 1));
-            if let Some(codes) = order.strip_prefix('[').and_then(|order| order.strip_suffix('m')) {
+            let (sequence, rest) = piece.split_at(end.map_or(piece.len(), |end| end + 1));
+            if let Some(codes) = sequence.strip_prefix('[').and_then(|sequence| sequence.strip_suffix('m')) {
                 codes.split(';').for_each(|code| self.apply_code(code));
             }
             push(&mut spans, &printable(rest), self.0);
@@ -43,7 +43,7 @@ impl AnsiParser {
             ("32", _) => TextStyle::Green,
             ("33", _) => TextStyle::Yellow,
             ("1", TextStyle::Plain) => TextStyle::Bold,
-            (_, ink) => ink,
+            (_, style) => style,
         };
     }
 }

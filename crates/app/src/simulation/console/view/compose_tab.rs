@@ -25,30 +25,30 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
         // Servers of `slotlab serve --nodes`, on one machine's loopback: there is no Docker.
         let printed = run.index().printed().iter().filter(|line| line.position < log.len());
         let width = longest_name(spec);
-        return printed.map(|own| docker_line(run, own, width, log[own.position].at)).collect();
+        return printed.map(|it| docker_line(run, it, width, log[it.position].at)).collect();
     }
     // Use the initial spec, because a server that was added later was not started by this command.
-    let first = run.initial_spec();
-    let mut up = ComposeUp::new(first);
-    for &place in until(run.index().up_steps(), log.len()) {
-        up.handle_entry(first, &log[place]);
+    let initial = run.initial_spec();
+    let mut up = ComposeUp::new(initial);
+    for &log_index in until(run.index().up_steps(), log.len()) {
+        up.handle_entry(initial, &log[log_index]);
     }
     let mut lines = command_lines(run, run.start(), "docker compose up -d");
     lines.extend(run.warnings().iter().map(|text| line(run, run.start(), text, "out")));
     lines.extend(table(run, &up, columns(session.page.stage_size.0)));
-    let Some(over) = up.ended_at().filter(|&over| over <= now) else { return lines };
-    lines.extend(up.error().map(|why| line(run, over, why, "bad")));
-    let of = session.page.log_container.and_then(|ix| Some((ix, spec.container(ix)?)));
-    let service = of.map_or(String::new(), |(_, own)| format!(" {}", own.service));
-    lines.extend(command_lines(run, over, &format!("docker compose logs -f{service}")));
+    let Some(up_ended_at) = up.ended_at().filter(|&up_ended_at| up_ended_at <= now) else { return lines };
+    lines.extend(up.error().map(|why| line(run, up_ended_at, why, "bad")));
+    let log_filter = session.page.log_container.and_then(|ix| Some((ix, spec.container(ix)?)));
+    let service = log_filter.map_or(String::new(), |(_, it)| format!(" {}", it.service));
+    lines.extend(command_lines(run, up_ended_at, &format!("docker compose logs -f{service}")));
     let printed = run.index().printed();
     let printed = &printed[..printed.partition_point(|line| line.position < log.len())];
-    let theirs = printed.iter().rev().filter(|line| of.is_none_or(|(ix, _)| line.container == ix));
-    let last: Vec<&DockerLine> = theirs.take(MAX_LINES).collect();
+    let matching = printed.iter().rev().filter(|line| log_filter.is_none_or(|(ix, _)| line.container == ix));
+    let last: Vec<&DockerLine> = matching.take(MAX_LINES).collect();
     let width = longest_name(spec);
     // Lines that were logged before `logs -f` started appear when it starts.
-    let at = |printed: &DockerLine| log[printed.position].at.max(over);
-    lines.extend(last.into_iter().rev().map(|own| docker_line(run, own, width, at(own))));
+    let at = |printed: &DockerLine| log[printed.position].at.max(up_ended_at);
+    lines.extend(last.into_iter().rev().map(|it| docker_line(run, it, width, at(it))));
     lines
 }
 
@@ -58,15 +58,16 @@ pub(super) fn services(session: &Session, run: &Run) -> Vec<(ContainerIx, String
     if spec.is_host_only() {
         return Vec::new();
     }
-    let of = |ix| session.page.log_container == Some(ix);
+    let is_selected = |ix| session.page.log_container == Some(ix);
     let all = run.world().container_ixs();
-    all.filter_map(|ix| Some((ix, spec.container(ix)?.service.clone(), of(ix)))).collect()
+    all.filter_map(|ix| Some((ix, spec.container(ix)?.service.clone(), is_selected(ix)))).collect()
 }
 
 fn command_lines(run: &Run, at: Time, command: &str) -> Vec<ConsoleLine> {
     vec![ConsoleLine { prompt: SHELL.into(), ..line(run, at, command, "cmd") }]
 }
 
+/// The progress table of `docker compose up`, with the failed rows marked.
 fn table(run: &Run, up: &ComposeUp, columns: usize) -> Vec<ConsoleLine> {
     let rows = up.rows(run.initial_spec(), run.world().now());
     let failed = rows.iter().map(|row| row.progress == RowProgress::Failed);

@@ -12,24 +12,24 @@ use slotlab_common::primitives::Time;
 use slotlab_engine::sim::terminal::docker::lifecycle::{LifecyclePlan, LifecycleStep};
 use slotlab_ui_protocol::page::Page;
 
-/// The output of the Docker command at log index `place`.
+/// The output of the Docker command at `log_index`.
 pub(super) fn lines(
     page: &Page,
     run: &Run,
-    place: usize,
+    log_index: usize,
     plan: &LifecyclePlan,
 ) -> Vec<ConsoleLine> {
-    let at = run.log()[place].at;
-    let done = |step: &LifecycleStep| done_at(run, place, step);
-    let refused = plan.errors.lines().map(|text| line(run, at, text, "bad"));
+    let at = run.log()[log_index].at;
+    let done = |step: &LifecycleStep| done_at(run, log_index, step);
+    let error_lines = plan.errors.lines().map(|text| line(run, at, text, "bad"));
     match plan.tool {
         // Docker names each container when it is done with it.
         DockerTool::Docker => {
             let done = plan.steps.iter().filter_map(|step| Some((done(step)?, step.ix)));
             let names = done.map(|(at, ix)| line(run, at, run.container_name(ix), "out"));
-            refused.chain(names).collect()
+            error_lines.chain(names).collect()
         }
-        DockerTool::Compose if plan.steps.is_empty() => refused.collect(),
+        DockerTool::Compose if plan.steps.is_empty() => error_lines.collect(),
         DockerTool::Compose => {
             let now = run.world().now();
             let container = |step: &LifecycleStep| {
@@ -37,16 +37,16 @@ pub(super) fn lines(
                 row(what, [step.active_status, step.done_status], at, done(step), now)
             };
             let ends = plan.steps.iter().map(&done);
-            let all: Option<Vec<Time>> = ends.collect();
+            let end_times: Option<Vec<Time>> = ends.collect();
             let mut rows: Vec<UpRow> =
                 network(&plan.created_networks, ["Creating", "Created"], at, now);
             rows.extend(plan.steps.iter().map(container));
             // A network can only be removed once no container is left in it.
-            if let Some(last) = all.and_then(|all| all.into_iter().max()) {
+            if let Some(last) = end_times.and_then(|end_times| end_times.into_iter().max()) {
                 rows.extend(network(&plan.removed, ["Removing", "Removed"], last, now));
             }
             let table = print::progress(plan.title, &rows, columns(page.stage_size.0));
-            refused.chain(table.into_iter().map(|text| line(run, at, text, "out"))).collect()
+            error_lines.chain(table.into_iter().map(|text| line(run, at, text, "out"))).collect()
         }
     }
 }
@@ -54,12 +54,13 @@ pub(super) fn lines(
 /// The time to create or remove a network or a volume, in microseconds.
 const NETWORK_US: u64 = 90_000;
 
-fn network(all: &[String], status: [&str; 2], from: Time, now: Time) -> Vec<UpRow> {
+fn network(resources: &[String], status: [&str; 2], from: Time, now: Time) -> Vec<UpRow> {
     let end = from.plus_micros(NETWORK_US);
     let end = (end <= now).then_some(end);
-    all.iter().map(|what| row(what.clone(), status, from, end, now)).collect()
+    resources.iter().map(|what| row(what.clone(), status, from, end, now)).collect()
 }
 
+/// A row of the progress table. It has the first status until `end`, and then the second.
 fn row(what: String, [doing, done]: [&str; 2], from: Time, end: Option<Time>, now: Time) -> UpRow {
     let (status, progress) = match end {
         Some(_) => (done, RowProgress::Done),

@@ -17,28 +17,29 @@ impl OutsideRequests {
     pub(super) fn feed(&mut self, client: ClientId, bytes: &[u8]) -> Vec<String> {
         let requests = self.0.entry(client).or_default();
         requests.feed(bytes);
-        let mut said = Vec::new();
+        let mut commands = Vec::new();
         loop {
             match requests.next(Limits::default()) {
-                Ok(Some(argv)) => said.push(typed(&argv)),
-                Ok(None) => return said,
+                Ok(Some(argv)) => commands.push(typed(&argv)),
+                Ok(None) => return commands,
                 Err(_) => {
-                    said.push(typed(&[bytes.to_vec().into()]));
-                    return said;
+                    commands.push(typed(&[bytes.to_vec().into()]));
+                    return commands;
                 }
             }
         }
     }
 }
 
+/// A command as one would type it into redis-cli, quoted where needed and cut at `MAX_COMMAND_BYTES`.
 fn typed(words: &[bytes::Bytes]) -> String {
     let mut line = Vec::new();
     for word in words {
         if !line.is_empty() {
             line.push(b' ');
         }
-        let plain = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
-        if !word.is_empty() && word.iter().all(plain) {
+        let needs_no_quotes = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+        if !word.is_empty() && word.iter().all(needs_no_quotes) {
             line.extend_from_slice(word)
         } else {
             quoted(word, &mut line)

@@ -15,13 +15,13 @@ const MAX_SENTENCES: usize = 500;
 /// The tab's last lines.
 pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
     let log = run.log();
-    let places = until(run.index().at_least(Importance::Minor), log.len());
-    let said = |&place: &usize| {
-        let entry = &log[place];
+    let indexes = until(run.index().at_least(Importance::Minor), log.len());
+    let sentence_line = |&log_index: &usize| {
+        let entry = &log[log_index];
         Some(line(run, entry.at, log_sentence::of(lang, run, entry)?, "say"))
     };
     let mut lines: Vec<ConsoleLine> =
-        places[tail_start(places.len(), MAX_SENTENCES)..].iter().filter_map(said).collect();
+        indexes[tail_start(indexes.len(), MAX_SENTENCES)..].iter().filter_map(sentence_line).collect();
     let calls = outcomes::log_lines(lang, run, MAX_SENTENCES);
     lines.extend(calls.into_iter().map(|(at, text)| line(run, at, text, "say")));
     lines.arrange_by(|line| line.at);

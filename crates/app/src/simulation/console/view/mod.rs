@@ -37,9 +37,9 @@ const MAX_LINES: usize = 2000;
 /// The number of old lines that are dropped at once, so that the others do not move with each new one.
 const STEP: usize = 500;
 
-/// The index from which at most the last `most` of `all` items are kept, rounded up to a multiple of `STEP`.
-fn tail_start(all: usize, most: usize) -> usize {
-    all.saturating_sub(most).next_multiple_of(STEP).min(all)
+/// The index from which at most the last `max_count` of `len` items are kept, rounded up to a multiple of `STEP`.
+fn tail_start(len: usize, max_count: usize) -> usize {
+    len.saturating_sub(max_count).next_multiple_of(STEP).min(len)
 }
 
 /// The console of a session.
@@ -50,9 +50,9 @@ pub fn draw(session: &Session) -> Console {
         ConsoleTab::Log => log_tab::lines(session.page.lang, run),
         ConsoleTab::Compose => compose_tab::lines(session, run),
     });
-    let asked = session.console_target();
-    let choice = |(place, &ix): (usize, &ContainerIx)| {
-        (ix, run.map(|run| run.shown_name(place).to_owned()).unwrap_or_default(), asked == Some(ix))
+    let target = session.console_target();
+    let choice = |(position, &ix): (usize, &ContainerIx)| {
+        (ix, run.map(|run| run.shown_name(position).to_owned()).unwrap_or_default(), target == Some(ix))
     };
     let servers = run.map(|run| run.shown_servers()).unwrap_or_default();
     let page = &session.page;

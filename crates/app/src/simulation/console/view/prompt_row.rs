@@ -20,7 +20,7 @@ use slotlab_engine::sim::availability::NoReplyReason;
 /// The prompt row of a session.
 pub(super) fn draw(session: &Session) -> PromptView {
     let line = session.console.line_editor.line.clone();
-    let (Some(run), Some(front)) = (&session.run, session.foreground()) else {
+    let (Some(run), Some(program)) = (&session.run, session.foreground()) else {
         // The first command starts an empty run.
         return PromptView {
             line,
@@ -30,13 +30,13 @@ pub(super) fn draw(session: &Session) -> PromptView {
             ..PromptView::default()
         };
     };
-    let pressed = terminal_tab::sent_request_lines(session, run);
-    let tip = if pressed.is_none() { terminal_tab::tip(session, run) } else { None };
-    let mut screen = pressed.unwrap_or_else(|| terminal_tab::last(session, run));
+    let button_request = terminal_tab::sent_request_lines(session, run);
+    let tip = if button_request.is_none() { terminal_tab::tip(session, run) } else { None };
+    let mut screen = button_request.unwrap_or_else(|| terminal_tab::last(session, run));
     // A program's question is shown as the prompt, not above it.
     let question = screen
         .lines
-        .pop_if(|_| screen.is_line_open && !has_ended(run, front))
+        .pop_if(|_| screen.is_line_open && !has_ended(run, program))
         .map(|line| line.text());
     // Explain a closed connection here, unless the node is still down: that is shown beside the prompt.
     if suggest::was_connection_closed(run)
@@ -52,21 +52,21 @@ pub(super) fn draw(session: &Session) -> PromptView {
         screen.lines.push(super::line(run, last.at, description, "say"));
     }
     screen.lines.extend(tip.into_iter().chain(queue_note(session, run)));
-    let room = max_reply_lines(session, &screen.lines);
-    let has_more_output = 0 < room && room < screen.lines.len();
+    let max_lines = max_reply_lines(session, &screen.lines);
+    let has_more_output = 0 < max_lines && max_lines < screen.lines.len();
     screen.lines.extend(redirect_note(session, run, &screen.lines));
-    let mut last_output = screen.lines.split_off(screen.lines.len().saturating_sub(room));
+    let mut last_output = screen.lines.split_off(screen.lines.len().saturating_sub(max_lines));
     if last_output.is_empty() && run.index().typed().is_empty() {
         last_output.extend(addresses(session, run));
     }
-    let shown = shown_prompt(session, run, front);
+    let shown = shown_prompt(session, run, program);
     let busy = shown.is_none() || shell::is_following(run);
     let prompt = match question {
         _ if session.console.queue.unfinished.is_some() => "> ".to_owned(),
         Some(question) if shown.as_deref() == Some("") => question,
         _ => shown.unwrap_or_default(),
     };
-    let entry = PromptView {
+    let row = PromptView {
         prompt,
         node: node(session, run),
         line,
@@ -76,13 +76,13 @@ pub(super) fn draw(session: &Session) -> PromptView {
         has_more_output,
         ..PromptView::default()
     };
-    let mut entry = with_suggestion(session, run, entry);
-    entry.placeholder = placeholder(session, run, front, &entry);
+    let mut row = with_suggestion(session, run, row);
+    row.placeholder = placeholder(session, run, program, &row);
     // Do not offer a key for accepting a suggestion that is not shown.
-    if entry.placeholder != entry.suggested_command {
-        entry.suggested_command.clear();
+    if row.placeholder != row.suggested_command {
+        row.suggested_command.clear();
     }
-    with_key_hints(session, entry)
+    with_key_hints(session, row)
 }
 
 /// How many lines of the last reply are shown. A lesson scrolls them, and omits those of its own setup.
@@ -91,8 +91,8 @@ fn max_reply_lines(session: &Session, lines: &[ConsoleLine]) -> usize {
     let is_hidden = |run: &Run| session.controls.nodes.hides_output(run);
     // The output of a finished command leaves the row once the user has done something else.
     let is_outdated = |run: &Run| {
-        let acted = run.timeline().applied_actions().last().map(|(at, _)| *at);
-        session.prompt_suggestion().is_none() && lines.last().is_some_and(|it| Some(it.at) < acted)
+        let last_action_at = run.timeline().applied_actions().last().map(|(at, _)| *at);
+        session.prompt_suggestion().is_none() && lines.last().is_some_and(|it| Some(it.at) < last_action_at)
     };
     match session.lessons.active.as_ref().and_then(|at| at.part_start()) {
         Some(begin) if lines.iter().all(|line| line.at <= begin.at) => 0,
@@ -104,8 +104,8 @@ fn max_reply_lines(session: &Session, lines: &[ConsoleLine]) -> usize {
 }
 
 /// Whether the last program has ended, so that its unfinished line is output and not a question.
-fn has_ended(run: &Run, front: Foreground) -> bool {
-    !matches!(front, Foreground::Cli(client) if !run.is_at_command(client))
+fn has_ended(run: &Run, program: Foreground) -> bool {
+    !matches!(program, Foreground::Cli(client) if !run.is_at_command(client))
 }
 
 /// A note on the last pasted text (too long, or lines skipped) or on the number of queued commands.
@@ -148,48 +148,48 @@ fn unescaped(line: &str) -> Option<String> {
 }
 
 /// The placeholder of the empty input line: the suggestion, or what the console is waiting for.
-fn placeholder(session: &Session, run: &Run, front: Foreground, entry: &PromptView) -> String {
+fn placeholder(session: &Session, run: &Run, program: Foreground, row: &PromptView) -> String {
     let lang = session.page.lang;
-    let awaited = match front {
+    let awaited = match program {
         Foreground::Cli(client) => availability::awaited_server(run, client),
         Foreground::NewCli(_) | Foreground::Shell(_) => None,
     };
-    match (entry.busy, awaited) {
+    match (row.busy, awaited) {
         _ if session.console.queue.unfinished.is_some() => word(lang, "shell-continue"),
         (true, Some(node)) => text(lang, "shell-waits", &[("node", run.name_of(node).into())]),
         (true, None) if session.is_paused() => word(lang, "shell-busy-paused"),
         (true, None) => word(lang, "shell-busy"),
         (false, _) if is_past(session) => word(lang, "shell-type-past"),
-        (false, _) if entry.suggested_command.is_empty() => word(lang, "shell-type"),
-        (false, _) => entry.suggested_command.clone(),
+        (false, _) if row.suggested_command.is_empty() => word(lang, "shell-type"),
+        (false, _) => row.suggested_command.clone(),
     }
 }
 
 /// Adds the hints for the keyboard shortcuts that currently apply.
-fn with_key_hints(session: &Session, entry: PromptView) -> PromptView {
-    let says = |id: &str| word(session.page.lang, id);
-    let inside = match (entry.busy, entry.line.is_empty(), entry.suggested_command.is_empty()) {
-        (true, ..) => ("Ctrl C", says("shell-key-ends")),
-        (false, false, _) => ("Enter", says("shell-key-runs")),
-        (false, true, false) => ("→", says("shell-key-takes")),
-        (false, true, true) => ("Esc", says("shell-key-leaves")),
+fn with_key_hints(session: &Session, row: PromptView) -> PromptView {
+    let translate = |id: &str| word(session.page.lang, id);
+    let focused_hint = match (row.busy, row.line.is_empty(), row.suggested_command.is_empty()) {
+        (true, ..) => ("Ctrl C", translate("shell-key-ends")),
+        (false, false, _) => ("Enter", translate("shell-key-runs")),
+        (false, true, false) => ("→", translate("shell-key-takes")),
+        (false, true, true) => ("Esc", translate("shell-key-leaves")),
     };
     let playing = session.playback.playing;
-    let space = match (session.controls.partition_draft.is_some(), playing) {
+    let space_hint = match (session.controls.partition_draft.is_some(), playing) {
         (true, _) => "shell-key-marks",
         (false, true) => "shell-key-pauses",
         (false, false) => "shell-key-plays",
     };
     PromptView {
-        focused_hints: vec![inside],
-        unfocused_hints: vec![("Space", says(space))],
+        focused_hints: vec![focused_hint],
+        unfocused_hints: vec![("Space", translate(space_hint))],
         playing,
-        ..entry
+        ..row
     }
 }
 
 /// Adds the search match, the usage hint for a typed line, or the suggestion for an empty one.
-fn with_suggestion(session: &Session, run: &Run, entry: PromptView) -> PromptView {
+fn with_suggestion(session: &Session, run: &Run, row: PromptView) -> PromptView {
     if session.console.line_editor.is_searching() {
         let hint = session
             .console
@@ -198,17 +198,17 @@ fn with_suggestion(session: &Session, run: &Run, entry: PromptView) -> PromptVie
             .map(|found| format!("   {found}"))
             .unwrap_or_default();
         let prompt = word(session.page.lang, "shell-search") + " ";
-        return PromptView { prompt, hint, is_searching: true, ..entry };
+        return PromptView { prompt, hint, is_searching: true, ..row };
     }
-    if !entry.line.is_empty() {
-        let redis = session.types_to_redis();
-        let hint = usage::hint(&entry.line, redis).unwrap_or_default();
-        let command_summary = usage::describe(session.page.lang, &entry.line, redis);
-        return PromptView { hint, command_summary, ..entry };
+    if !row.line.is_empty() {
+        let is_redis = session.types_to_redis();
+        let hint = usage::hint(&row.line, is_redis).unwrap_or_default();
+        let command_summary = usage::describe(session.page.lang, &row.line, is_redis);
+        return PromptView { hint, command_summary, ..row };
     }
     match session.prompt_suggestion() {
-        None => entry,
-        Some(Suggestion::Line(suggested_command)) => PromptView { suggested_command, ..entry },
+        None => row,
+        Some(Suggestion::Line(suggested_command)) => PromptView { suggested_command, ..row },
         Some(Suggestion::Fallback { silent, reason, since, to, .. }) => {
             let lang = session.page.lang;
             let id = match reason {
@@ -222,7 +222,7 @@ fn with_suggestion(session: &Session, run: &Run, entry: PromptView) -> PromptVie
             let at = seconds(run.zero(), since);
             let reason = text(lang, id, &[("node", run.name_of(silent).into()), ("at", at.into())]);
             // Offer Play only at a free prompt, and not in a lesson, which has its own buttons for time.
-            let is_free = !entry.busy && session.lessons.open_lesson().is_none();
+            let is_free = !row.busy && session.lessons.open_lesson().is_none();
             // A user who rewound to ask wants other nodes' replies at that moment, not to play past it.
             let is_stuck = session.is_paused() && !session.undo.history.sent_command_in_past();
             let resumes_playback =
@@ -239,15 +239,15 @@ fn with_suggestion(session: &Session, run: &Run, entry: PromptView) -> PromptVie
                     resumes_playback,
                     container_access,
                 }),
-                ..entry
+                ..row
             }
         }
     }
 }
 
 /// The text of the prompt; `None` between a line and its reply.
-fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<String> {
-    match front {
+fn shown_prompt(session: &Session, run: &Run, program: Foreground) -> Option<String> {
+    match program {
         Foreground::Cli(client) => {
             let view = run.world().clients().find(|view| view.id == client)?;
             view.prompt.map(str::to_owned)
@@ -263,20 +263,20 @@ fn shown_prompt(session: &Session, run: &Run, front: Foreground) -> Option<Strin
 fn node(session: &Session, run: &Run) -> String {
     let spec = run.world().spec();
     let port = |ix| address::port(spec, ix);
-    let Some(asked) = session.console_target() else { return String::new() };
-    let mut others = run.shown_servers().iter().filter(|&&ix| ix != asked);
-    if others.any(|&ix| port(ix) == port(asked)) { run.name_of(asked) } else { String::new() }
+    let Some(target) = session.console_target() else { return String::new() };
+    let mut others = run.shown_servers().iter().filter(|&&ix| ix != target);
+    if others.any(|&ix| port(ix) == port(target)) { run.name_of(target) } else { String::new() }
 }
 
 /// A line that lists the servers' addresses, while there is no cluster yet.
 fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let spec = run.world().spec();
-    let made =
+    let has_slots =
         |ix: &_| run.world().node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
-    let clustered = spec.containers.iter().any(
-        |own| matches!(&own.program, Program::Server(server) if server.config.cluster_enabled),
+    let is_cluster_enabled = spec.containers.iter().any(
+        |it| matches!(&it.program, Program::Server(server) if server.config.cluster_enabled),
     );
-    if !clustered || run.shown_servers().iter().any(made) {
+    if !is_cluster_enabled || run.shown_servers().iter().any(has_slots) {
         return None;
     }
     let list = address::cluster_addresses(spec).join("  ");

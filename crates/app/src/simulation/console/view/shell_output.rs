@@ -13,13 +13,13 @@ use crate::simulation::run::log_index::{DockerOutput, until};
 use slotlab_client_tools::compose::print;
 use slotlab_common::i18n::{Lang, text, word};
 
-/// The containers' log lines up to the command at log index `place`. If it follows the logs, also those until the next
+/// The containers' log lines up to the command at `log_index`. If it follows the logs, also those until the next
 /// line is typed.
-pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> Vec<ConsoleLine> {
+pub(super) fn logs(run: &Run, log_index: usize, logs: &Logs, filters: &[Filter]) -> Vec<ConsoleLine> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len());
-    let next = typed.iter().find(|&&other| place < other).copied();
-    let end = if logs.follow { next.unwrap_or(log.len()) } else { place };
+    let next = typed.iter().find(|&&other| log_index < other).copied();
+    let end = if logs.follow { next.unwrap_or(log.len()) } else { log_index };
     let printed = run.index().printed();
     let containers = &logs.containers;
     let between = |from: usize, to: usize| {
@@ -28,9 +28,9 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
         printed[from..to].iter().filter(|output| containers.contains(&output.container))
     };
     let limit = logs.tail.unwrap_or(MAX_LINES);
-    let mut before: Vec<_> = between(0, place).rev().take(limit).collect();
+    let mut before: Vec<_> = between(0, log_index).rev().take(limit).collect();
     before.reverse();
-    let after = between(place, end.max(place));
+    let after = between(log_index, end.max(log_index));
     let width = containers.iter().map(|&ix| run.container_name(ix).len()).max().unwrap_or(0);
     let shown = before.into_iter().chain(after).filter_map(|output| {
         let (container, DockerOutput::Line(text)) = (output.container, &output.output) else {
@@ -42,7 +42,7 @@ pub(super) fn logs(run: &Run, place: usize, logs: &Logs, filters: &[Filter]) -> 
         };
         Some(name + &strip_ansi(text))
     });
-    let at = log[place].at;
+    let at = log[log_index].at;
     let shown = filters.iter().fold(shown.collect(), |lines, filter| filter.apply(lines));
     shown.into_iter().map(|text| line(run, at, text, "out")).collect()
 }
@@ -53,13 +53,13 @@ pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec
         ShellReply::Help => help(lang),
         ShellReply::NoDocker => vec![word(lang, "shell-no-docker")],
         ShellReply::Unknown(unknown) => {
-            let (first, what) = match unknown {
+            let (first, hint_id) = match unknown {
                 Unknown::Program(name) => (format!("{name}: command not found"), "shell-there-is"),
                 Unknown::Redis(command) => {
                     let name = command.split(' ').next().unwrap_or_default();
-                    let how = suggest::default_server(run)
+                    let cli_args = suggest::default_server(run)
                         .map(|node| terminal::command(run.world().spec(), node, true).1);
-                    let line = format!("redis-cli {} {command}", how.unwrap_or_default().join(" "));
+                    let line = format!("redis-cli {} {command}", cli_args.unwrap_or_default().join(" "));
                     let instead = text(lang, "shell-is-redis", &[("line", line.into())]);
                     return vec![format!("{name}: command not found"), instead];
                 }
@@ -68,7 +68,7 @@ pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec
                     "shell-there-is",
                 ),
             };
-            vec![first, word(lang, what)]
+            vec![first, word(lang, hint_id)]
         }
         _ => Vec::new(),
     }

@@ -28,9 +28,9 @@ const MAX_ENTRIES: usize = 3 * MAX_LINES;
 
 /// The tab's last lines.
 pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
-    let places = on_screen(session, run);
-    let places = &places[tail_start(places.len(), MAX_ENTRIES)..];
-    let mut lines = build_screen(&session.page, run, places, Some(&session.console.tips)).lines;
+    let indexes = on_screen(session, run);
+    let indexes = &indexes[tail_start(indexes.len(), MAX_ENTRIES)..];
+    let mut lines = build_screen(&session.page, run, indexes, Some(&session.console.tips)).lines;
     lines.extend(tip(session, run).filter(|_| !lines.is_empty()));
     lines.extend(sent_request_lines(session, run).into_iter().flat_map(|it| it.lines));
     lines
@@ -41,12 +41,12 @@ pub(super) fn tip(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let now = run.world().now();
     let (typed, _) =
         command_before(run, now).filter(|it| session.console.cleared_until < Some(it.0.id))?;
-    let remark = session.console.tips.for_entry(typed).filter(|it| it.at <= now)?;
-    Some(tip_line(&session.page, run, remark))
+    let found_tip = session.console.tips.for_entry(typed).filter(|it| it.at <= now)?;
+    Some(tip_line(&session.page, run, found_tip))
 }
 
-fn tip_line(page: &Page, run: &Run, remark: &Tip) -> ConsoleLine {
-    line(run, remark.at, surprise::tip(page.lang, run, &remark.surprise), TIP_CLASS)
+fn tip_line(page: &Page, run: &Run, tip: &Tip) -> ConsoleLine {
+    line(run, tip.at, surprise::tip(page.lang, run, &tip.surprise), TIP_CLASS)
 }
 
 /// The request on the ring and its reply, if a lesson's `send` line has sent it. The reply is here before the drawing has ended.
@@ -92,48 +92,48 @@ pub(super) fn last_without(
     programs: &[ClientId],
     max_entries: usize,
 ) -> Screen {
-    let places = on_screen(session, run);
+    let indexes = on_screen(session, run);
     let typed = until(run.index().typed(), run.log().len()).last().copied().unwrap_or_default();
-    let first = places.partition_point(|&place| place < typed);
-    let first = first.max(places.len().saturating_sub(max_entries));
-    let mut places = places[first..].to_vec();
-    places.retain(|&place| {
-        programs.iter().all(|&it| run.log()[place].source != EntrySource::Client(it))
+    let first = indexes.partition_point(|&log_index| log_index < typed);
+    let first = first.max(indexes.len().saturating_sub(max_entries));
+    let mut indexes = indexes[first..].to_vec();
+    indexes.retain(|&log_index| {
+        programs.iter().all(|&it| run.log()[log_index].source != EntrySource::Client(it))
     });
-    build_screen(&session.page, run, &places, None)
+    build_screen(&session.page, run, &indexes, None)
 }
 
 /// The log indexes of the terminal's entries since the screen was last cleared.
 fn on_screen<'a>(session: &Session, run: &'a Run) -> &'a [usize] {
     let log = run.log();
-    let places = until(run.index().terminals(), log.len());
-    let wiped = session.console.cleared_until.unwrap_or(EntryId(0));
-    &places[places.partition_point(|&place| log[place].id <= wiped)..]
+    let indexes = until(run.index().terminals(), log.len());
+    let last_cleared = session.console.cleared_until.unwrap_or(EntryId(0));
+    &indexes[indexes.partition_point(|&log_index| log[log_index].id <= last_cleared)..]
 }
 
-fn build_screen(page: &Page, run: &Run, places: &[usize], remarks: Option<&Tips>) -> Screen {
+fn build_screen(page: &Page, run: &Run, indexes: &[usize], tips: Option<&Tips>) -> Screen {
     let log = run.log();
     let mut screen = Screen::default();
-    let since = places.first().map(|&place| log[place].id);
-    let answers = run.timeline().external_replies();
-    let mut answers = answers.iter().skip_while(|answer| Some(answer.after) < since).peekable();
-    let mut due = None;
-    for &place in places {
-        while let Some(answer) = answers.next_if(|answer| answer.after < log[place].id) {
-            screen.show_answer(run, answer);
+    let since = indexes.first().map(|&log_index| log[log_index].id);
+    let replies = run.timeline().external_replies();
+    let mut replies = replies.iter().skip_while(|reply| Some(reply.after) < since).peekable();
+    let mut pending_tip = None;
+    for &log_index in indexes {
+        while let Some(reply) = replies.next_if(|reply| reply.after < log[log_index].id) {
+            screen.show_answer(run, reply);
         }
-        if typed_line(&log[place]).is_some() {
-            let own = remarks.and_then(|it| it.for_entry(&log[place]));
+        if typed_line(&log[log_index]).is_some() {
+            let new_tip = tips.and_then(|it| it.for_entry(&log[log_index]));
             if let Some(previous) =
-                std::mem::replace(&mut due, own).filter(|_| !screen.is_line_open)
+                std::mem::replace(&mut pending_tip, new_tip).filter(|_| !screen.is_line_open)
             {
                 screen.end_pipe();
                 screen.lines.push(tip_line(page, run, previous));
             }
         }
-        screen.show(page, run, place);
+        screen.show(page, run, log_index);
     }
-    answers.for_each(|answer| screen.show_answer(run, answer));
+    replies.for_each(|reply| screen.show_answer(run, reply));
     screen.end_pipe();
     screen
 }
@@ -156,27 +156,27 @@ pub(super) struct Screen {
 }
 
 impl Screen {
-    pub(super) fn show(&mut self, page: &Page, run: &Run, place: usize) {
-        let entry = &run.log()[place];
+    pub(super) fn show(&mut self, page: &Page, run: &Run, log_index: usize) {
+        let entry = &run.log()[log_index];
         match &entry.kind {
             EntryKind::Action(Action::Type { line: typed, client }) => {
                 self.end_pipe();
                 self.foreground = Some(*client);
-                let asked =
+                let open_question =
                     self.lines.pop_if(|_| self.is_line_open).map(|question| question.text());
-                let prompt = asked.unwrap_or_else(|| run.prompt(entry).to_owned());
+                let prompt = open_question.unwrap_or_else(|| run.prompt(entry).to_owned());
                 self.typed(run, entry, prompt, typed);
             }
             EntryKind::Action(Action::Shell { line: typed, .. }) => {
                 self.end_pipe();
                 self.typed(run, entry, run.prompt(entry).to_owned(), &typed.replace('\u{3}', "^C"));
-                self.reply(page, run, place);
+                self.reply(page, run, log_index);
             }
             EntryKind::Action(Action::OpenClient { argv, .. }) => {
                 self.typed(run, entry, "$ ".to_owned(), &format!("redis-cli {}", argv.join(" ")));
             }
             EntryKind::Output(output) => {
-                self.repeat_command(run, place);
+                self.repeat_command(run, log_index);
                 for part in output.parts() {
                     match part {
                         OutputPart::Text(text) => self.show_text(run, entry, &text),
@@ -189,8 +189,8 @@ impl Screen {
             }
             EntryKind::Action(Action::Bytes { client, bytes }) => {
                 let to = run.dialed(*client).map(|to| to.to_string()).unwrap_or_default();
-                for said in self.outside.feed(*client, bytes) {
-                    self.typed(run, entry, format!("{to} #{}> ", client.0), &said);
+                for command in self.outside.feed(*client, bytes) {
+                    self.typed(run, entry, format!("{to} #{}> ", client.0), &command);
                 }
             }
             EntryKind::Action(_)
@@ -219,24 +219,24 @@ impl Screen {
     }
 
     /// Repeats a command above its reply if the reply arrives after a line was typed into another terminal.
-    fn repeat_command(&mut self, run: &Run, place: usize) {
-        let (log, EntrySource::Client(client)) = (run.log(), run.log()[place].source) else {
+    fn repeat_command(&mut self, run: &Run, log_index: usize) {
+        let (log, EntrySource::Client(client)) = (run.log(), run.log()[log_index].source) else {
             return;
         };
         if self.foreground == Some(client) {
             return;
         }
-        let typed = until(run.index().typed(), place);
-        let asked = typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.kind {
-            EntryKind::Action(Action::Type { client: own, line }) if *own == client => {
+        let typed = until(run.index().typed(), log_index);
+        let typed_entry = typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.kind {
+            EntryKind::Action(Action::Type { client: typed_to, line }) if *typed_to == client => {
                 Some((entry, line))
             }
             _ => None,
         });
-        let Some((asked, line)) = asked else { return };
+        let Some((typed_entry, line)) = typed_entry else { return };
         self.foreground = Some(client);
-        if typed.last().is_some_and(|&last| log[last].id != asked.id) {
-            self.typed(run, &log[place], run.prompt(asked).to_owned(), line);
+        if typed.last().is_some_and(|&last| log[last].id != typed_entry.id) {
+            self.typed(run, &log[log_index], run.prompt(typed_entry).to_owned(), line);
         }
     }
 
@@ -251,9 +251,9 @@ impl Screen {
         self.is_line_open = false;
     }
 
-    /// Shows the shell's reply to the line at log index `place`.
-    fn reply(&mut self, page: &Page, run: &Run, place: usize) {
-        let entry = &run.log()[place];
+    /// Shows the shell's reply to the line at `log_index`.
+    fn reply(&mut self, page: &Page, run: &Run, log_index: usize) {
+        let entry = &run.log()[log_index];
         let (lang, from) = (page.lang, self.lines.len());
         match run.reply(entry) {
             None => {}
@@ -268,18 +268,18 @@ impl Screen {
             Some(ShellReply::Clear) if self.ignores_clear => {}
             Some(ShellReply::Clear) => self.lines.clear(),
             Some(ShellReply::Plan(plan)) => {
-                self.lines.extend(container_progress::lines(page, run, place, plan))
+                self.lines.extend(container_progress::lines(page, run, log_index, plan))
             }
             Some(ShellReply::Logs(logs, filters)) => {
-                self.lines.extend(shell_output::logs(run, place, logs, filters));
+                self.lines.extend(shell_output::logs(run, log_index, logs, filters));
             }
             Some(reply @ (ShellReply::Help | ShellReply::Unknown(_) | ShellReply::NoDocker)) => {
                 let description = shell_output::translated_lines(lang, run, reply).into_iter();
                 self.lines.extend(description.map(|text| line(run, entry.at, text, "out")));
             }
         }
-        let called = container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
-        self.lines.extend(called.map(|text| line(run, entry.at, text, "say")));
+        let name_hint = container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
+        self.lines.extend(name_hint.map(|text| line(run, entry.at, text, "say")));
     }
 
     pub(super) fn show_answer(&mut self, run: &Run, answer: &RecordedReply) {
@@ -293,14 +293,14 @@ impl Screen {
     }
 
     /// Prints a text of one colour.
-    fn print(&mut self, run: &Run, entry: &Entry, text: &str, ink: TextStyle) {
+    fn print(&mut self, run: &Run, entry: &Entry, text: &str, style: TextStyle) {
         for part in text.split_inclusive('\n') {
             if !self.is_line_open {
                 let empty = line(run, entry.at, "", class(part));
                 self.lines.push(ConsoleLine { time: String::new(), spans: Vec::new(), ..empty });
             }
             if let Some(last) = self.lines.last_mut() {
-                push(&mut last.spans, part.trim_end_matches('\n'), ink);
+                push(&mut last.spans, part.trim_end_matches('\n'), style);
             }
             self.is_line_open = !part.ends_with('\n');
         }
@@ -311,8 +311,8 @@ impl Screen {
         let Some((from, filters)) = self.pipe.take() else { return };
         let Some(first) = self.lines.get(from).cloned() else { return };
         let texts = self.lines.drain(from..).map(|line| line.text()).collect();
-        let left = filters.iter().fold(texts, |texts: Vec<String>, filter| filter.apply(texts));
-        self.lines.extend(left.into_iter().map(|text| first.with_text(text)));
+        let filtered = filters.iter().fold(texts, |texts: Vec<String>, filter| filter.apply(texts));
+        self.lines.extend(filtered.into_iter().map(|text| first.with_text(text)));
         self.is_line_open = false;
     }
 }

@@ -33,12 +33,12 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
     let log = run.log();
     let mut terminals = until(run.index().terminals(), log.len()).iter().peekable();
     let mut answers = run.timeline().external_replies().iter().peekable();
-    for (place, entry) in log.iter().enumerate() {
+    for (log_index, entry) in log.iter().enumerate() {
         while let Some(answer) = answers.next_if(|answer| answer.after < entry.id) {
             writer.screen.show_answer(run, answer);
         }
-        match terminals.next_if(|own| **own == place) {
-            Some(_) => writer.screen.show(&page, run, place),
+        match terminals.next_if(|it| **it == log_index) {
+            Some(_) => writer.screen.show(&page, run, log_index),
             None => writer.add_untyped_commands(lang, run, entry),
         }
         writer.note(lang, run, entry);
@@ -53,12 +53,12 @@ pub fn transcript(lang: Lang, run: &Run) -> String {
         "transcript-title",
         &[("count", run.shown_servers().len().into()), ("version", versions.join(", ").into())],
     );
-    let told = if writer.screen.lines.is_empty() {
+    let body = if writer.screen.lines.is_empty() {
         word(lang, "transcript-none") + "\n"
     } else {
         fenced(&writer.screen.lines)
     };
-    format!("{title}\n\n{told}")
+    format!("{title}\n\n{body}")
 }
 
 /// The state of a transcript while it is written, entry by entry.
@@ -67,7 +67,7 @@ struct TranscriptWriter {
     screen: Screen,
     /// The time of the last typed shell line. Actions at that time result from it.
     last_typed_at: Option<Time>,
-    /// The clients seen so far; `pressed` has those among them that a button started.
+    /// The clients seen so far; `button_clients` has those among them that a button started.
     known_clients: BTreeSet<ClientId>,
     button_clients: BTreeSet<ClientId>,
     /// Whether the next new client was started by a button.
@@ -85,7 +85,7 @@ impl TranscriptWriter {
         {
             self.button_clients.insert(client);
         }
-        let mut says = |text: &str, class| {
+        let mut add_lines = |text: &str, class| {
             let lines = text.lines().map(|text| line(run, entry.at, text, class));
             self.screen.lines.extend(lines);
         };
@@ -94,29 +94,29 @@ impl TranscriptWriter {
                 if self.last_typed_at != Some(entry.at) =>
             {
                 self.expects_button_client = true;
-                says(&format!("$ {line}"), "cmd");
+                add_lines(&format!("$ {line}"), "cmd");
             }
             (EntryKind::Action(Action::RunJob { argv, stdin, .. }), _)
                 if self.last_typed_at != Some(entry.at) =>
             {
                 self.expects_button_client = true;
-                says(&piped(argv, stdin.as_deref()), "cmd");
+                add_lines(&piped(argv, stdin.as_deref()), "cmd");
             }
             (EntryKind::Action(Action::Command { node, argv }), _) => {
-                says(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
+                add_lines(&format!("{}> {}", run.name_of(*node), argv.join(" ")), "cmd");
             }
             (EntryKind::Output(output), EntrySource::Client(client))
                 if self.button_clients.contains(&client) =>
             {
                 for part in output.parts() {
                     match part {
-                        OutputPart::Text(text) => says(&text, "out"),
-                        OutputPart::Note(note) => says(&note.localize(lang), "say"),
+                        OutputPart::Text(text) => add_lines(&text, "out"),
+                        OutputPart::Note(note) => add_lines(&note.localize(lang), "say"),
                     }
                 }
             }
-            (EntryKind::Reply(reply), _) => says(&format_reply(reply), "out"),
-            (EntryKind::NoReply(why), _) => says(why, "out"),
+            (EntryKind::Reply(reply), _) => add_lines(&format_reply(reply), "out"),
+            (EntryKind::NoReply(why), _) => add_lines(why, "out"),
             (EntryKind::Ended(_), EntrySource::Client(client))
                 if run.index().exit_code(client, run.log().len()).is_some() =>
             {
@@ -131,7 +131,7 @@ impl TranscriptWriter {
 
     /// Adds a sentence for an important event, at a point where it breaks no line.
     fn note(&mut self, lang: Lang, run: &Run, entry: &Entry) {
-        let follows = match &entry.kind {
+        let is_from_typed_line = match &entry.kind {
             EntryKind::Action(Action::Shell { .. }) => {
                 self.last_typed_at = Some(entry.at);
                 true
@@ -139,8 +139,8 @@ impl TranscriptWriter {
             EntryKind::Action(_) => self.last_typed_at == Some(entry.at),
             _ => false,
         };
-        let matters = Importance::Major <= importance(entry) && !follows;
-        if let Some(description) = matters.then(|| log_sentence::of(lang, run, entry)).flatten() {
+        let is_important = Importance::Major <= importance(entry) && !is_from_typed_line;
+        if let Some(description) = is_important.then(|| log_sentence::of(lang, run, entry)).flatten() {
             self.notes.push(ConsoleLine {
                 prompt: NOTE_PREFIX.into(),
                 ..line(run, entry.at, description, "say")
@@ -174,17 +174,17 @@ fn piped(argv: &[String], stdin: Option<&str>) -> String {
 /// Formats lines with their timestamps in a code fence that is longer than any run of backticks in them.
 fn fenced(lines: &[ConsoleLine]) -> String {
     let width = lines.iter().map(|line| line.time.len()).max().unwrap_or_default();
-    let (mut text, mut before) = (String::new(), "");
+    let (mut text, mut previous_time) = (String::new(), "");
     for line in lines {
-        let time = if line.time == before { "" } else { line.time.as_str() };
+        let time = if line.time == previous_time { "" } else { line.time.as_str() };
         if !line.time.is_empty() {
-            before = &line.time;
+            previous_time = &line.time;
         }
         let row = format!("{time:>width$}  {}{}", line.prompt, line.text());
         text += row.trim_end();
         text.push('\n');
     }
-    let ticks = text.split(|letter| letter != '`').map(str::len).max().unwrap_or_default();
-    let fence = "`".repeat(3.max(ticks + 1));
+    let max_backticks = text.split(|letter| letter != '`').map(str::len).max().unwrap_or_default();
+    let fence = "`".repeat(3.max(max_backticks + 1));
     format!("{fence}text\n{text}{fence}\n")
 }

@@ -55,20 +55,20 @@ pub(super) fn draw(
 ) -> (Explanation, &'static str) {
     let (id, lesson, view) = kind(error);
     let (keys, replier) = (keys(run, at), replier(run, at));
-    let services = run.timeline().availability();
-    let service =
-        services[..services.partition_point(|(since, _)| *since <= at)].last().map(|(_, it)| it);
-    let owner = |slot: Slot| {
-        service
+    let samples = run.timeline().availability();
+    let availability_then =
+        samples[..samples.partition_point(|(since, _)| *since <= at)].last().map(|(_, it)| it);
+    let owner_name = |slot: Slot| {
+        availability_then
             .and_then(|it| it.of(slot).owner)
             .map_or_else(|| word(lang, "hash-unassigned"), |ix| run.name_of(ix))
     };
-    let args = values(lang, run, line, replier, service);
-    let owner_ix = keys.first().and_then(|key| service?.of(Slot::of(key.as_bytes())).owner);
+    let args = values(lang, run, line, replier, availability_then);
+    let owner_ix = keys.first().and_then(|key| availability_then?.of(Slot::of(key.as_bytes())).owner);
     let master = replier.and_then(|ix| master_of(run.world(), run.world().node(ix)?));
-    let has_copy = id == "explain-moved" && master.is_some() && master == owner_ix;
+    let is_replica_of_owner = id == "explain-moved" && master.is_some() && master == owner_ix;
     let mut paragraphs =
-        vec![rich::text(lang, if has_copy { "explain-moved-replica" } else { id }, &args)];
+        vec![rich::text(lang, if is_replica_of_owner { "explain-moved-replica" } else { id }, &args)];
     paragraphs.extend(
         replier
             .filter(|_| id == "explain-clusterdown")
@@ -87,7 +87,7 @@ pub(super) fn draw(
             &[
                 ("key", key.as_str().into()),
                 ("slot", slot.index().into()),
-                ("owner", owner(slot).into()),
+                ("owner", owner_name(slot).into()),
             ],
         )
     }));
@@ -136,13 +136,13 @@ fn values(
     run: &Run,
     line: &str,
     replier: Option<ContainerIx>,
-    service: Option<&SlotAvailability>,
+    availability_then: Option<&SlotAvailability>,
 ) -> [(&'static str, Arg); 6] {
     let node = replier.and_then(|ix| run.world().node(ix));
     let mut words = line.split([' ', '[', ']']);
     let slot = words.clone().find(|word| word.parse::<u16>().is_ok()).unwrap_or_default();
     let who = replier.map_or_else(|| word(lang, "explain-the-node"), |ix| run.name_of(ix));
-    let unassigned = service.map_or(0, |it| it.count(|answer| answer == SlotStatus::Unowned));
+    let unassigned = availability_then.map_or(0, |it| it.count(|status| status == SlotStatus::Unowned));
     let needed = node.map_or(0, |it| u64::from(it.config().min_replicas_to_write));
     let replicas = node.map(Node::replication).map_or(0, |it| u64::from(it.good_replicas()));
     [
@@ -179,12 +179,12 @@ fn replier(run: &Run, at: Time) -> Option<ContainerIx> {
 
 /// The reason that the node logged when its cluster state last became `fail`.
 fn down_reason(lang: Lang, run: &Run, node: ContainerIx, at: Time) -> Option<Rich> {
-    let mut own = run
+    let mut node_entries = run
         .log()
         .iter()
         .rev()
         .filter(|entry| entry.at <= at && entry.source == EntrySource::Container(node));
-    let entry = own.find(|entry| {
+    let entry = node_entries.find(|entry| {
         matches!(
             entry.server_event(),
             Some(

@@ -61,8 +61,8 @@ pub(super) fn draw(lang: Lang, run: &Run, node: &NodeLine, at: Time) -> Explanat
     }
 }
 
-fn either(is: bool, yes: &'static str, no: &'static str) -> &'static str {
-    if is { yes } else { no }
+fn either(condition: bool, yes: &'static str, no: &'static str) -> &'static str {
+    if condition { yes } else { no }
 }
 
 /// The fields up to the slots, each with its name in Redis's documentation, its value and the id of its text.

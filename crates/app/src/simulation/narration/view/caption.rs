@@ -30,11 +30,11 @@ const LOSS_ANNOUNCED_US: u64 = 2_000_000;
 /// Builds the caption.
 pub fn draw(session: &Session) -> Caption {
     let Some(run) = &session.run else { return Caption::default() };
-    let told = initial_caption::description(session).map(|text| (run.zero(), text));
-    let said = told.or_else(|| of_story(session, run)).or_else(|| of_log(session, run));
-    let begins = || (run.start(), word(session.page.lang, "caption-beginning"));
+    let initial = initial_caption::description(session).map(|text| (run.zero(), text));
+    let caption = initial.or_else(|| of_story(session, run)).or_else(|| of_log(session, run));
+    let beginning = || (run.start(), word(session.page.lang, "caption-beginning"));
     let urgent = urgent_message(session, run);
-    match said.or_else(|| run.log().is_empty().then(begins)) {
+    match caption.or_else(|| run.log().is_empty().then(beginning)) {
         Some((at, text)) => Caption { at: moment(session.page.lang, run.zero(), at), text, urgent },
         None => Caption { urgent, ..Caption::default() },
     }
@@ -42,24 +42,24 @@ pub fn draw(session: &Session) -> Caption {
 
 /// The caption for the chapter on the screen, or the summary of the story whose card is open.
 fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
-    let beside = session.side_card()?;
-    let (NarrationItem::Chapter(story, _) | NarrationItem::Card(story)) = beside;
+    let item = session.side_card()?;
+    let (NarrationItem::Chapter(story, _) | NarrationItem::Card(story)) = item;
     if let Some(it) = run.operations().get(story) {
         let lang = session.page.lang;
-        let NarrationItem::Chapter(_, nth) = beside else {
+        let NarrationItem::Chapter(_, nth) = item else {
             return Some((it.started_at(), operation::summary(lang, run, story)?.plain_text));
         };
         let &(at, phase) = it.chapters.get(nth)?;
         let [title, _] = operation_text::chapter(lang, run, it, phase);
         return Some((at, title));
     }
-    with_narrator(session, run, |narrator| match beside {
-        NarrationItem::Chapter(place, nth) => {
-            let story = run.stories().all().nth(place)?.until(narrator.now)?;
+    with_narrator(session, run, |narrator| match item {
+        NarrationItem::Chapter(story_index, nth) => {
+            let story = run.stories().all().nth(story_index)?.until(narrator.now)?;
             let chapter = *story.chapters.get(nth)?;
             Some((chapter.at, narrator.chapter(&story, &chapter).summary))
         }
-        NarrationItem::Card(place) => Some(match story_progress(run, place)? {
+        NarrationItem::Card(story_index) => Some(match story_progress(run, story_index)? {
             StoryProgress::Chapter(story, chapter) => {
                 (chapter.at, narrator.chapter(&story, &chapter).summary)
             }
@@ -76,17 +76,17 @@ fn of_story(session: &Session, run: &Run) -> Option<(Time, String)> {
 /// ignored once the cursor has passed it.
 fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
     let (now, log) = (run.world().now(), run.log());
-    let last = |least: Importance| {
-        let places = until(run.index().at_least(least), log.len()).iter().rev();
-        places.map(|&place| &log[place])
+    let newest_first = |min_importance: Importance| {
+        let indexes = until(run.index().at_least(min_importance), log.len()).iter().rev();
+        indexes.map(|&log_index| &log[log_index])
     };
     let is_news = |entry: &&Entry| run.zero() <= entry.at || now < run.zero();
-    let said = |entry: &Entry| Some((entry.at, log_sentence::of(session.page.lang, run, entry)?));
-    let mut news: Vec<&Entry> = last(Importance::Minor)
+    let sentence_of = |entry: &Entry| Some((entry.at, log_sentence::of(session.page.lang, run, entry)?));
+    let mut recent: Vec<&Entry> = newest_first(Importance::Minor)
         .take_while(|entry| now.micros_since(entry.at) < MINOR_EVENT_US)
         .collect();
-    news.arrange_by(|entry| std::cmp::Reverse(importance(entry)));
-    let latest = news.into_iter().chain(last(Importance::Major)).filter(is_news).find_map(said);
+    recent.arrange_by(|entry| std::cmp::Reverse(importance(entry)));
+    let latest = recent.into_iter().chain(newest_first(Importance::Major)).filter(is_news).find_map(sentence_of);
     // The commands of a removal would read like a failure.
     let Some((at, node)) = run.removal_since(latest.as_ref().map_or(run.start(), |it| it.0)) else {
         return latest;
@@ -96,27 +96,27 @@ fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
 
 /// The urgent message. It stays the same while its condition holds, so that it is announced only once.
 fn urgent_message(session: &Session, run: &Run) -> String {
-    let services = run.timeline().availability();
-    let all = u32::from(Slot::COUNT);
-    let was_whole = services.iter().any(|(_, service)| service.served() == all);
+    let samples = run.timeline().availability();
+    let slot_count = u32::from(Slot::COUNT);
+    let served_all = samples.iter().any(|(_, sample)| sample.served() == slot_count);
     let serves_reads = || {
-        services
+        samples
             .last()
             .is_some_and(|(_, it)| it.spans.iter().any(|span| span.status.is_read_only()))
     };
-    let id = match services.last().map(|(_, service)| service.up()) {
+    let id = match samples.last().map(|(_, sample)| sample.up()) {
         _ if lost_a_write(run) => "urgent-lost",
-        Some(0) if was_whole && !serves_reads() => "urgent-down",
-        Some(now) if now == all && was_down(services) => "urgent-ok",
+        Some(0) if served_all && !serves_reads() => "urgent-down",
+        Some(up_count) if up_count == slot_count && was_down(samples) => "urgent-ok",
         _ => return String::new(),
     };
     word(session.page.lang, id)
 }
 
 /// Whether no slot was served after all had been once.
-fn was_down(services: &[(Time, SlotAvailability)]) -> bool {
-    let mut after = services.iter().skip_while(|(_, s)| s.served() != u32::from(Slot::COUNT));
-    after.any(|(_, service)| service.up() == 0)
+fn was_down(samples: &[(Time, SlotAvailability)]) -> bool {
+    let mut after = samples.iter().skip_while(|(_, s)| s.served() != u32::from(Slot::COUNT));
+    after.any(|(_, sample)| sample.up() == 0)
 }
 
 /// Whether a write was lost a moment ago.

@@ -47,8 +47,8 @@ pub(crate) enum StoryProgress {
 }
 
 /// How far a story has come at the cursor; None before anything was known of it.
-pub(crate) fn story_progress(run: &Run, place: usize) -> Option<StoryProgress> {
-    let (now, story) = (run.world().now(), run.stories().all().nth(place)?);
+pub(crate) fn story_progress(run: &Run, story_index: usize) -> Option<StoryProgress> {
+    let (now, story) = (run.world().now(), run.stories().all().nth(story_index)?);
     let known = story.until(now)?;
     match known.chapters.last() {
         Some(&last) if continues_after(story, now) => Some(StoryProgress::Chapter(known, last)),
@@ -58,23 +58,23 @@ pub(crate) fn story_progress(run: &Run, place: usize) -> Option<StoryProgress> {
 
 /// The title and the explanation of the chapter that playback is at, if it is at one.
 pub(crate) fn current(session: &Session) -> Option<(String, Rich)> {
-    let NarrationItem::Chapter(place, nth) = session.side_card()? else { return None };
+    let NarrationItem::Chapter(story_index, nth) = session.side_card()? else { return None };
     let run = session.run.as_ref()?;
-    let [title, description] = if let Some(it) = run.operations().get(place) {
+    let [title, description] = if let Some(it) = run.operations().get(story_index) {
         operation_text::chapter(session.page.lang, run, it, it.chapters.get(nth)?.1)
     } else {
-        let story = run.stories().all().nth(place)?.until(run.world().now())?;
+        let story = run.stories().all().nth(story_index)?.until(run.world().now())?;
         let chapter = story.chapters.get(nth)?;
-        let told = with_narrator(session, run, |narrator| narrator.chapter(&story, chapter));
-        [told.title, told.description]
+        let worded = with_narrator(session, run, |narrator| narrator.chapter(&story, chapter));
+        [worded.title, worded.description]
     };
     Some((title, paragraph(session, &description)))
 }
 
 /// Formats a chapter's text. It is empty while a repeated chapter plays too quickly to read; pausing shows it.
 fn paragraph(session: &Session, text: &str) -> Rich {
-    let is_brisk = session.playback.playing && session.playback.auto_speed.is_fast();
-    Rich::of_narration(session.page.lang, if is_brisk { "" } else { text })
+    let is_too_fast = session.playback.playing && session.playback.auto_speed.is_fast();
+    Rich::of_narration(session.page.lang, if is_too_fast { "" } else { text })
 }
 
 /// Who has voted; empty unless a chapter of this kind is part of an election.
@@ -88,8 +88,8 @@ pub(crate) fn voters_in(narrator: &Narrator<'_>, story: &Story, kind: ChapterKin
 }
 
 fn voters(narrator: &Narrator<'_>, election: &StoryElection) -> Vec<Voter> {
-    let said = narrator.ballots(election).into_iter().zip(&election.masters);
-    said.map(|((name, description), ix)| Voter { name, description, vote: vote(election, *ix) })
+    let descriptions = narrator.ballots(election).into_iter().zip(&election.masters);
+    descriptions.map(|((name, description), ix)| Voter { name, description, vote: vote(election, *ix) })
         .collect()
 }
 

@@ -18,12 +18,12 @@ pub(crate) fn has_node_without_cluster(run: &Run) -> bool {
 
 pub(crate) fn describe_cluster(lang: Lang, run: &Run) -> String {
     let nodes = || run.shown_servers().iter().filter_map(|&ix| run.world().node(ix));
-    let whole = 0 < nodes().count() && !has_node_without_cluster(run);
+    let is_formed = 0 < nodes().count() && !has_node_without_cluster(run);
     let replicas = nodes().filter(|node| node.cluster().me().is_replica()).count();
     let (up, all) = (nodes().count(), run.shown_servers().len());
-    let some_down = run.world().spec().containers.iter().any(|container| container.starts_stopped);
-    let (id, masters) = match (whole, up) {
-        _ if some_down => ("begins-down", up),
+    let has_stopped = run.world().spec().containers.iter().any(|container| container.starts_stopped);
+    let (id, masters) = match (is_formed, up) {
+        _ if has_stopped => ("begins-down", up),
         (_, 0) => ("begins-empty", 0),
         (true, _) => ("begins-whole", up - replicas),
         (false, _) => ("begins-apart", up),

@@ -40,11 +40,11 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
                 &args,
             ))
         }
-        EntryKind::Server(fact) => {
-            Some(i18n::server_event(lang, &who, fact, &|id| run.node_name(id)))
+        EntryKind::Server(reported) => {
+            Some(i18n::server_event(lang, &who, reported, &|id| run.node_name(id)))
         }
         EntryKind::KeysAdded { written, total } => Some(keys_added(lang, *written, *total)),
-        EntryKind::Container(life) => Some(of_container_event(lang, &who, *life)),
+        EntryKind::Container(event) => Some(of_container_event(lang, &who, *event)),
         EntryKind::Action(action) => of_action(lang, run, action),
         EntryKind::Load(report) => Some(load_report(lang, report)),
         EntryKind::Write(write) => Some(describe_write(lang, write)),
@@ -58,15 +58,15 @@ pub fn of(lang: Lang, run: &Run, entry: &Entry) -> Option<String> {
 
 /// The last of `count` slots from `first` on, if they are certain to be one range.
 fn range_end(run: &Run, entry: &Entry, first: Slot, count: u32) -> Option<Slot> {
-    let services = run.timeline().availability();
-    let (_, service) = services[..services.partition_point(|(at, _)| *at <= entry.at)].last()?;
-    let span = service.spans.iter().find(|span| span.first == first && span.count() == count)?;
-    let has_more = service.spans.iter().any(|it| it.owner == span.owner && first < it.first);
+    let samples = run.timeline().availability();
+    let (_, sample) = samples[..samples.partition_point(|(at, _)| *at <= entry.at)].last()?;
+    let span = sample.spans.iter().find(|span| span.first == first && span.count() == count)?;
+    let has_more = sample.spans.iter().any(|it| it.owner == span.owner && first < it.first);
     (1 < count && !has_more).then_some(span.last)
 }
 
-fn of_container_event(lang: Lang, who: &str, life: ContainerEvent) -> String {
-    let (id, count) = match life {
+fn of_container_event(lang: Lang, who: &str, event: ContainerEvent) -> String {
+    let (id, count) = match event {
         ContainerEvent::Created => ("life-created", 0),
         ContainerEvent::Starting => ("life-starting", 0),
         ContainerEvent::Started => ("life-started", 0),
@@ -109,27 +109,27 @@ fn of_application(lang: Lang, config: &ClientConfig) -> String {
 /// The sentence of an action; None for a client's connection or keystroke.
 #[expect(clippy::too_many_lines, reason = "a table: the sentence of each action")]
 pub(crate) fn of_action(lang: Lang, run: &Run, action: &Action) -> Option<String> {
-    let on = |id: &str, ix: ContainerIx| {
+    let about_node = |id: &str, ix: ContainerIx| {
         let container = run.world().spec().container(ix).map(|c| c.name.as_str()).unwrap_or("");
         let args = [("who", Arg::from(run.name_of(ix))), ("container", container.into())];
         Some(text(lang, id, &args))
     };
     match action {
-        Action::Kill(ix) if run.world().has_docker() => on("did-kill-container", *ix),
-        Action::Kill(ix) | Action::KillProcess(ix) => on("did-kill-process", *ix),
-        Action::Crash(ix) => on("did-crash", *ix),
-        Action::Terminate(ix) => on("did-terminate", *ix),
-        Action::Stop(ix) => on("did-stop", *ix),
-        Action::Start(ix) => on("did-start", *ix),
-        Action::Restart(ix) => on("did-restart", *ix),
-        Action::Remove { node, .. } => on("did-remove", *node),
-        Action::Pause(ix) => on("did-pause", *ix),
-        Action::Resume(ix) => on("did-resume", *ix),
-        Action::LoseDisk(ix) => on("did-lose-disk", *ix),
-        Action::LosePower(all) => {
+        Action::Kill(ix) if run.world().has_docker() => about_node("did-kill-container", *ix),
+        Action::Kill(ix) | Action::KillProcess(ix) => about_node("did-kill-process", *ix),
+        Action::Crash(ix) => about_node("did-crash", *ix),
+        Action::Terminate(ix) => about_node("did-terminate", *ix),
+        Action::Stop(ix) => about_node("did-stop", *ix),
+        Action::Start(ix) => about_node("did-start", *ix),
+        Action::Restart(ix) => about_node("did-restart", *ix),
+        Action::Remove { node, .. } => about_node("did-remove", *node),
+        Action::Pause(ix) => about_node("did-pause", *ix),
+        Action::Resume(ix) => about_node("did-resume", *ix),
+        Action::LoseDisk(ix) => about_node("did-lose-disk", *ix),
+        Action::LosePower(nodes) => {
             let names: Vec<String> = run
                 .world()
-                .with_namespace_peers(all)
+                .with_namespace_peers(nodes)
                 .into_iter()
                 .map(|ix| run.name_of(ix))
                 .collect();
@@ -207,7 +207,7 @@ fn of_rule_removal(lang: Lang, run: &Run, rule: &Rule) -> String {
 }
 
 fn of_clock(lang: Lang, who: &str, change: ClockChange) -> String {
-    let (id, by) = match change {
+    let (id, amount) = match change {
         ClockChange::Jump(ms) if ms < 0 => ("did-clock-back", ms.unsigned_abs() / 1000),
         ClockChange::Jump(ms) => ("did-clock-ahead", ms.unsigned_abs() / 1000),
         ClockChange::Drift(drift) if drift < 0 => {
@@ -216,33 +216,33 @@ fn of_clock(lang: Lang, who: &str, change: ClockChange) -> String {
         ClockChange::Drift(drift) => ("did-clock-fast", u64::from(drift.unsigned_abs()) / 10_000),
         ClockChange::Reset => ("did-clock-right", 0),
     };
-    text(lang, id, &[("who", who.into()), ("by", by.into())])
+    text(lang, id, &[("who", who.into()), ("by", amount.into())])
 }
 
 fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
-    if let Some(cut) =
-        NetworkPartition::latest(std::iter::once(rule)).filter(|cut| !cut.cut_off.is_empty())
+    if let Some(partition) =
+        NetworkPartition::latest(std::iter::once(rule)).filter(|partition| !partition.cut_off.is_empty())
     {
-        if let (Scope::Pair, [one, other]) = (cut.scope, &cut.cut_off[..]) {
-            let harm = match cut.effect {
+        if let (Scope::Pair, [one, other]) = (partition.scope, &partition.cut_off[..]) {
+            let effect_name = match partition.effect {
                 Some(PartitionEffect::Delay) => "slow",
                 Some(PartitionEffect::PacketLoss) => "lossy",
                 Some(PartitionEffect::Block) | None => "stop",
             };
-            let link = cut.direction.between(&run.name_of(*one), &run.name_of(*other));
-            return text(lang, "did-link", &[("harm", harm.into()), ("link", link.into())]);
+            let link = partition.direction.between(&run.name_of(*one), &run.name_of(*other));
+            return text(lang, "did-link", &[("harm", effect_name.into()), ("link", link.into())]);
         }
-        let id = match cut.effect {
+        let id = match partition.effect {
             Some(PartitionEffect::Delay) => "did-slow-line",
             Some(PartitionEffect::PacketLoss) => "did-lossy-line",
             Some(PartitionEffect::Block) | None => "did-cut-off",
         };
-        let way = match cut.direction {
+        let direction_name = match partition.direction {
             CutDirection::Both => "both",
             CutDirection::Out => "out",
             CutDirection::In => "in",
         };
-        return text(lang, id, &[("who", cut_off_names(run, rule).into()), ("way", way.into())]);
+        return text(lang, id, &[("who", cut_off_names(run, rule).into()), ("way", direction_name.into())]);
     }
     match &rule.from {
         slotlab_engine::sim::PlaceSet::Only(places) => {
@@ -261,8 +261,8 @@ fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
 
 /// The names of the nodes that a partition rule cuts off.
 fn cut_off_names(run: &Run, rule: &Rule) -> String {
-    let cut = NetworkPartition::latest(std::iter::once(rule));
-    let behind = cut.map(|cut| cut.cut_off).unwrap_or_default();
-    let names: Vec<String> = behind.into_iter().map(|ix| run.name_of(ix)).collect();
+    let partition = NetworkPartition::latest(std::iter::once(rule));
+    let nodes = partition.map(|partition| partition.cut_off).unwrap_or_default();
+    let names: Vec<String> = nodes.into_iter().map(|ix| run.name_of(ix)).collect();
     names.join(", ")
 }

@@ -5,13 +5,13 @@ use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::story::narrator::Narrator;
 
-/// Calls `tell` with a `Narrator` for the session's language and the time at the cursor.
+/// Calls `narrate` with a `Narrator` for the session's language and the time at the cursor.
 pub(crate) fn with_narrator<T>(
     session: &Session,
     run: &Run,
-    tell: impl FnOnce(&Narrator<'_>) -> T,
+    narrate: impl FnOnce(&Narrator<'_>) -> T,
 ) -> T {
     let name = |ix: ContainerIx| run.name_of(ix);
     let (lang, zero, now) = (session.page.lang, run.zero(), run.world().now());
-    tell(&Narrator { lang, zero, now, name: &name })
+    narrate(&Narrator { lang, zero, now, name: &name })
 }

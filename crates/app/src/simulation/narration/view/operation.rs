@@ -19,7 +19,7 @@ const MAX_OWNERS: usize = 8;
 
 /// The symbol and the short name of a chapter.
 pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPhase, String) {
-    let (part, id) = match phase {
+    let (symbol, id) = match phase {
         Phase::Handshake => (StoryPhase::Handover, "phase-handshake"),
         Phase::Known => (StoryPhase::Migrated, "phase-gossip"),
         Phase::JoinedAsMaster | Phase::JoinedAsReplica(_) => (StoryPhase::Served, "phase-joined"),
@@ -29,7 +29,7 @@ pub(crate) fn label(lang: Lang, phase: Phase) -> (StoryPhase, String) {
         Phase::MoveUnconfirmed => (StoryPhase::Migrated, "phase-unconfirmed"),
         Phase::JoinFailed | Phase::MoveStopped => (StoryPhase::Silence, "phase-stopped"),
     };
-    (part, word(lang, id))
+    (symbol, word(lang, id))
 }
 
 #[inline(never)]
@@ -121,8 +121,8 @@ pub(crate) fn warning(lang: Lang, run: &Run, operation: &Operation) -> Option<St
     }
     // In a cluster that has no replicas at all, a missing replica after a migration is not worth a warning.
     let has_replicas = world.nodes().any(|(_, node)| node.cluster().is_replica());
-    let is_news = has_replicas || matches!(operation.kind, Kind::Join(_));
-    masters.retain(|ix| is_news && run.replica_of(*ix).is_none());
+    let warns_of_replicas = has_replicas || matches!(operation.kind, Kind::Join(_));
+    masters.retain(|ix| warns_of_replicas && run.replica_of(*ix).is_none());
     let names: Vec<String> = masters.iter().map(|ix| run.name_of(*ix)).collect();
     let args = [("who", names.join(", ").into()), ("count", names.len().into())];
     (!names.is_empty()).then(|| text(lang, "move-no-replica", &args))

@@ -27,26 +27,26 @@ pub(crate) fn is_lasting(run: &Run, diagnosis: &Diagnosis) -> bool {
 
 #[inline(never)]
 pub(crate) fn sentences(lang: Lang, run: &Run, diagnosis: &Diagnosis) -> String {
-    let wording = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
-    let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| cause_text(wording, run, it));
+    let formatter = DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) };
+    let causes = diagnosis.causes().take(MAX_CAUSES).map(|it| cause_text(formatter, run, it));
     // Do not predict recovery while nodes are starting. The diagnosis can only tell once they are up.
     let is_starting = diagnosis.causes().all(|it| matches!(it, Cause::Restarting { .. }));
     causes
-        .chain((!is_starting).then(|| wording.self_recovery(diagnosis.self_recovery)))
+        .chain((!is_starting).then(|| formatter.self_recovery(diagnosis.self_recovery)))
         .collect::<Vec<_>>()
         .join(" ")
 }
 
 /// Describes a cause. If one of several hosts had the nodes that are missing, that comes first.
-pub(crate) fn cause_text(wording: DiagnosisFormatter<'_>, run: &Run, cause: &Cause) -> String {
+pub(crate) fn cause_text(formatter: DiagnosisFormatter<'_>, run: &Run, cause: &Cause) -> String {
     let is_loss = matches!(cause, Cause::NoReplica { .. } | Cause::NoMajority { .. });
     let (nodes, hosts) = (cause.nodes(), if is_loss { run.hosts() } else { Vec::new() });
     let has_all = |host: &&Host| nodes.iter().all(|it| host.servers.contains(it));
     let Some(host) = hosts.iter().find(has_all).filter(|_| 1 < nodes.len().min(hosts.len())) else {
-        return wording.cause(cause);
+        return formatter.cause(cause);
     };
-    let args = [("nodes", wording.names(&nodes).into()), ("host", host.name.as_str().into())];
-    format!("{} {}", text(wording.lang, "diagnosis-same-host", &args), wording.cause(cause))
+    let args = [("nodes", formatter.names(&nodes).into()), ("host", host.name.as_str().into())];
+    format!("{} {}", text(formatter.lang, "diagnosis-same-host", &args), formatter.cause(cause))
 }
 
 /// Says that the cluster is still down, since when and why. This can be so even after the current story has ended.
@@ -65,7 +65,7 @@ pub(crate) fn aborted_sentence(narrator: &Narrator<'_>, story: &Story) -> String
     }
 }
 
-/// Formats a story as text, followed by the [`status`] if the teller's time is the cursor's.
+/// Formats a story as text, followed by the [`status`] if the narrator's time is the cursor's.
 pub(crate) fn summary(narrator: &Narrator<'_>, run: &Run, story: &Story) -> String {
     let status = status(narrator, run).filter(|_| narrator.now == run.world().now());
     event_summary(narrator, story) + &status.map_or(String::new(), |it| format!(" {it}"))

@@ -24,9 +24,9 @@ pub fn clock(session: &Session) -> (String, String) {
     {
         return lesson_clock(session, run, begin.at);
     }
-    let untouched = !session.playback.playing && now == run.zero();
-    let below = match slowdown(session) {
-        _ if untouched => word(lang, "time-waits"),
+    let is_at_start = !session.playback.playing && now == run.zero();
+    let subtitle = match slowdown(session) {
+        _ if is_at_start => word(lang, "time-waits"),
         Some(_) if session.is_in_first_tour() => word(lang, "time-slow-motion"),
         // One simulated millisecond lasts `seconds` real seconds.
         Some(seconds) => {
@@ -35,7 +35,7 @@ pub fn clock(session: &Session) -> (String, String) {
         None if !session.playback.playing => word(lang, "time-stands"),
         None => word(lang, "virtual-time"),
     };
-    (time_format::moment(lang, run.zero(), now), below)
+    (time_format::moment(lang, run.zero(), now), subtitle)
 }
 
 /// The clock of a lesson without a timeline. It counts from the part's latest failure, or else from its beginning.
@@ -45,7 +45,7 @@ fn lesson_clock(session: &Session, run: &Run, begin: Time) -> (String, String) {
     let failure =
         run.stories().all().map(|it| it.began).filter(|at| begin < *at && *at <= now).max();
     let tenths = now.0.saturating_sub(failure.unwrap_or(begin).0) / 100_000;
-    let below = match failure {
+    let subtitle_id = match failure {
         _ if session.is_paused() => "time-stands",
         _ if slowdown(session).is_some() && !session.playback.auto_speed.is_fast() => {
             "time-slow-motion"
@@ -54,7 +54,7 @@ fn lesson_clock(session: &Session, run: &Run, begin: Time) -> (String, String) {
         None => "play-simulated",
     };
     let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-    (text(lang, "story-seconds", &[("n", seconds.into())]), word(lang, below))
+    (text(lang, "story-seconds", &[("n", seconds.into())]), word(lang, subtitle_id))
 }
 
 /// Whether the cursor is behind the end of the simulated time.

@@ -16,14 +16,14 @@ pub fn precise_seconds(zero: Time, at: Time) -> String {
 
 /// Formats a row of times, each with its unit. Times within the same millisecond get one more digit, to show which came
 /// first.
-pub fn row(lang: Lang, zero: Time, all: &[Time]) -> Vec<String> {
-    let told = |&at: &Time| {
-        let close =
-            all.iter().any(|&other| other != at && seconds(zero, other) == seconds(zero, at));
-        let n = if close { precise_seconds(zero, at) } else { seconds(zero, at) };
+pub fn row(lang: Lang, zero: Time, times: &[Time]) -> Vec<String> {
+    let format_time = |&at: &Time| {
+        let has_twin =
+            times.iter().any(|&other| other != at && seconds(zero, other) == seconds(zero, at));
+        let n = if has_twin { precise_seconds(zero, at) } else { seconds(zero, at) };
         text(lang, "story-seconds", &[("n", n.into())])
     };
-    all.iter().map(told).collect()
+    times.iter().map(format_time).collect()
 }
 
 #[cfg(test)]

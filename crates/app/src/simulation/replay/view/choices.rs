@@ -43,8 +43,9 @@ impl Choices<'_> {
         server_config(self.original).map(Config::profile).unwrap_or_default()
     }
 
+    /// Whether the original run's application uses this preset.
     fn is_own(&self, preset: &Preset) -> bool {
-        self.client().is_some_and(|own| own.preset() == preset)
+        self.client().is_some_and(|original| original.preset() == preset)
     }
 
     fn kind(&self, change: &Change) -> &'static str {
@@ -62,9 +63,10 @@ impl Choices<'_> {
         Preset::ALL.iter().filter(|preset| !self.is_own(preset))
     }
 
+    /// A button for each kind of change, which replays with one preselected value of that kind.
     pub(super) fn kinds(&self) -> Vec<Button> {
         let library = self.other_libraries().find(|it| it.library != Library::Slotlab);
-        let firsts = [
+        let defaults = [
             self.client().map(Change::Client),
             library.map(ClientConfig::new).map(Change::Client),
             Some(other_timeout(self.original)),
@@ -72,13 +74,14 @@ impl Choices<'_> {
             server_config(self.original).map(|it| Change::FullCoverage(!it.require_full_coverage)),
             (self.incident.fault == Fault::CutOff).then_some(Change::OtherSide),
         ];
-        let choice = |first: &Change| Button {
-            is_on: self.kind(first) == self.kind(self.change),
-            ..Button::new(word(self.lang, self.kind(first)), first.msg())
+        let choice = |default: &Change| Button {
+            is_on: self.kind(default) == self.kind(self.change),
+            ..Button::new(word(self.lang, self.kind(default)), default.msg())
         };
-        firsts.iter().flatten().map(choice).collect()
+        defaults.iter().flatten().map(choice).collect()
     }
 
+    /// A button for each value of the chosen kind of change. Empty if that kind has no list of values.
     pub(super) fn values(&self) -> Vec<Button> {
         let mut all: Vec<Change> = match self.change {
             Change::Client(config) if !self.is_own(config.preset()) => {
@@ -102,7 +105,7 @@ impl Choices<'_> {
 
     /// The value in the original and in the replay.
     pub(super) fn settings(&self) -> [String; 2] {
-        let own = match (self.change, self.client()) {
+        let original_value = match (self.change, self.client()) {
             (Change::NodeTimeout(_), _) => {
                 wording::configured_time(self.lang, node_timeout(self.original))
             }
@@ -112,12 +115,12 @@ impl Choices<'_> {
                 self.name(&Change::FullCoverage(is_on))
             }
             (_, None) => word(self.lang, "replay-no-application"),
-            (Change::Client(_), Some(own)) => wording::client(self.lang, &own),
+            (Change::Client(_), Some(original_value)) => wording::client(self.lang, &original_value),
             (Change::OtherSide, Some(_)) => {
                 self.side(is_behind_partition(self.original, self.incident))
             }
         };
-        [own, self.name(self.change)]
+        [original_value, self.name(self.change)]
     }
 
     fn name(&self, change: &Change) -> String {

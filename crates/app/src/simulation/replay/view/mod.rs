@@ -74,6 +74,7 @@ fn fault_name(fault: Fault) -> &'static str {
     }
 }
 
+/// Where `at` lies on an axis of `span` microseconds from `start`, as a fraction from 0 to 1.
 fn position(start: Time, span: u64, at: Time) -> f64 {
     (at.0.saturating_sub(start.0) as f64 / span as f64).min(1.0)
 }

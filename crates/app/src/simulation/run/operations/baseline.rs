@@ -29,11 +29,11 @@ impl Baseline {
         (1..keys_below.len()).for_each(|slot| keys_below[slot] += keys_below[slot - 1]);
         let mut baseline =
             Baseline { plan, owners: before.owners(), keys_below, modulo_moves: Vec::new() };
-        let old = baseline.owners.len().max(1);
-        let planned = baseline.plan.as_ref().map_or(old, |it| baseline.owners_after(it).len());
-        for new in (planned.min(old - 1).max(1)..=planned.max(old + 1)).filter(|it| *it != old) {
+        let old_count = baseline.owners.len().max(1);
+        let planned = baseline.plan.as_ref().map_or(old_count, |it| baseline.owners_after(it).len());
+        for new in (planned.min(old_count - 1).max(1)..=planned.max(old_count + 1)).filter(|it| *it != old_count) {
             let moved =
-                checksums.iter().map(|it| usize::from(*it)).filter(|it| it % old != it % new);
+                checksums.iter().map(|it| usize::from(*it)).filter(|it| it % old_count != it % new);
             baseline.modulo_moves.push((new, moved.count()));
         }
         baseline
@@ -61,14 +61,14 @@ impl Baseline {
             if owners.iter().all(|(ix, _)| ix != to) {
                 owners.push((*to, SlotSet::EMPTY));
             }
-            for (ix, own) in &mut owners {
+            for (ix, owned_slots) in &mut owners {
                 if ix == from {
-                    *own = own.without(slots);
+                    *owned_slots = owned_slots.without(slots);
                 } else if ix == to {
                     slots
                         .ranges()
                         .into_iter()
-                        .for_each(|(first, last)| own.insert_range(first, last));
+                        .for_each(|(first, last)| owned_slots.insert_range(first, last));
                 }
             }
         }

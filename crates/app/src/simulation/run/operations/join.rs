@@ -17,6 +17,7 @@ pub(crate) struct Join {
 }
 
 impl Join {
+    /// The phase that follows `phase` for the joining node `ix`, or `None` if it is still in that phase.
     #[inline(never)]
     pub(super) fn next(
         &mut self,
@@ -25,7 +26,7 @@ impl Join {
         world: &World,
         program: &Program,
     ) -> Option<Phase> {
-        let Some(own) = world.node(ix).map(|node| node.cluster()).filter(|it| 1 < it.known_count())
+        let Some(joiner) = world.node(ix).map(|node| node.cluster()).filter(|it| 1 < it.known_count())
         else {
             return Some(Phase::JoinFailed);
         };
@@ -33,20 +34,20 @@ impl Join {
         let members = || {
             let others =
                 world.nodes().filter(|(other, _)| *other != ix && !cut_off.contains(other));
-            let awake = others.filter(|(other, _)| world.state(*other) != ContainerState::Paused);
-            awake.map(|(_, node)| node.cluster()).filter(|cluster| 0 < cluster.assigned_count())
+            let unpaused = others.filter(|(other, _)| world.state(*other) != ContainerState::Paused);
+            unpaused.map(|(_, node)| node.cluster()).filter(|cluster| 0 < cluster.assigned_count())
         };
-        self.known_by = members().filter(|it| it.find(&own.myself()).is_some()).count();
+        self.known_by = members().filter(|it| it.find(&joiner.myself()).is_some()).count();
         if phase == Phase::Handshake {
             self.known_since = world.now();
-            let knows_all = members().all(|it| own.find(&it.myself()).is_some());
+            let knows_all = members().all(|it| joiner.find(&it.myself()).is_some());
             return (knows_all && self.known_by == members().count().max(1))
                 .then_some(Phase::Known);
         }
-        let waits = program.is_running() && world.now() < self.known_since + ROLE_TIMEOUT;
-        match own.my_master().and_then(|id| world.container_of_any_id(id)) {
+        let may_become_replica = program.is_running() && world.now() < self.known_since + ROLE_TIMEOUT;
+        match joiner.my_master().and_then(|id| world.container_of_any_id(id)) {
             Some(master) => Some(Phase::JoinedAsReplica(master)),
-            None => (!waits).then_some(Phase::JoinedAsMaster),
+            None => (!may_become_replica).then_some(Phase::JoinedAsMaster),
         }
     }
 }

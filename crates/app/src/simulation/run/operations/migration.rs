@@ -71,6 +71,7 @@ impl Migration {
         Sample::of(world, Some(&self.before)).transfers(&self.before)
     }
 
+    /// The phase that follows `phase`, or `None` if it goes on. At the end, it also counts the slots and keys.
     #[inline(never)]
     pub(super) fn next(
         &mut self,
@@ -169,8 +170,8 @@ fn keys(world: &World, transfer: &Transfer) -> Option<usize> {
 }
 
 fn slots_per_owner(world: &World) -> Vec<(ContainerIx, usize)> {
-    let service = world.availability();
-    let spans = |ix| service.spans.iter().filter(move |span| span.owner == Some(ix));
+    let availability = world.availability();
+    let spans = |ix| availability.spans.iter().filter(move |span| span.owner == Some(ix));
     let count = |ix| (ix, spans(ix).map(|span| span.count() as usize).sum());
     world.container_ixs().map(count).filter(|(_, count)| 0 < *count).collect()
 }

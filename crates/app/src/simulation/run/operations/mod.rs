@@ -1,6 +1,6 @@
 //! Detects node joins and slot migrations in a running cluster, and splits each into chapters for the narration.
 //!
-//! The log has no facts for open slots or migration jobs, so the nodes' state is sampled whenever a branch has grown.
+//! The log has no server events for open slots or migration jobs, so the nodes' state is sampled whenever a branch has grown.
 //! After a jump in time, a chapter is dated to the next sample. The counts do not depend on the sampling.
 
 pub(crate) mod baseline;

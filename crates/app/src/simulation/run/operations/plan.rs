@@ -48,6 +48,7 @@ pub(super) fn of(world: &World, action: &Action) -> Option<Vec<Transfer>> {
     counts.into_iter().map(transfer).collect()
 }
 
+/// Each transfer of a `rebalance`: the source's and the target's index in `masters`, and the slot count.
 fn rebalance(masters: &[Master], options: &ClusterOptions) -> Option<Vec<(usize, usize, i32)>> {
     let share = |(node, master): (usize, &Master)| SlotShare {
         node,

@@ -53,9 +53,9 @@ impl BlockedLinks {
         let place = |at: usize| self.servers.get(at).map(|&ix| Place::Container(ix));
         let (Some(from), Some(to)) = (place(from), place(to)) else { return false };
         let matches = |rule: &&Rule| {
-            let there = rule.from.has(from) && rule.to.has(to);
-            let back = rule.both_ways && rule.from.has(to) && rule.to.has(from);
-            rule.port.is_none() && (there || back)
+            let is_forward = rule.from.has(from) && rule.to.has(to);
+            let is_reverse = rule.both_ways && rule.from.has(to) && rule.to.has(from);
+            rule.port.is_none() && (is_forward || is_reverse)
         };
         let first = self.rules.iter().find(matches);
         matches!(first.and_then(rule_effect), Some(WallKind::Drop))

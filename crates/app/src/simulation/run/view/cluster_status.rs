@@ -30,12 +30,12 @@ pub struct PillState {
 /// The state at the cursor of a run.
 pub fn of(lang: Lang, run: &Run) -> PillState {
     let name = |ix: ContainerIx| run.name_of(ix);
-    let service = run.world().availability();
-    if is_forming(run, &service) {
+    let availability = run.world().availability();
+    if is_forming(run, &availability) {
         let detail = running(lang, run.world(), run.shown_servers());
         return PillState { tone: "pill idle", title: word(lang, "state-forming"), detail };
     }
-    let state = describe(lang, run.world(), &service, run.shown_servers(), &name);
+    let state = describe(lang, run.world(), &availability, run.shown_servers(), &name);
     if state.tone == "pill" && has_unsynced_replica(run) {
         return PillState { tone: "pill weak", detail: word(lang, "state-first-sync"), ..state };
     }
@@ -48,76 +48,77 @@ pub(crate) fn for_client(
     run: &Run,
     own_view: Option<&(Obstacle, Viewpoint)>,
 ) -> PillState {
-    let Some((obstacle, Viewpoint { service, .. })) = own_view else { return of(lang, run) };
-    let plain = describe(lang, run.world(), service, run.shown_servers(), &|ix| run.name_of(ix));
-    let missing = u32::from(Slot::COUNT) - service.up();
+    let Some((obstacle, Viewpoint { service: availability, .. })) = own_view else { return of(lang, run) };
+    let base_state = describe(lang, run.world(), availability, run.shown_servers(), &|ix| run.name_of(ix));
+    let missing = u32::from(Slot::COUNT) - availability.up();
     if missing == 0 {
-        return plain;
+        return base_state;
     }
     let id = if *obstacle == Obstacle::Partition { "state-split" } else { "state-stale-map" };
-    let is_read_only = service.count(SlotStatus::is_read_only) == missing;
+    let is_read_only = availability.count(SlotStatus::is_read_only) == missing;
     let detail = if is_read_only {
-        plain.title
+        base_state.title
     } else {
         text(lang, "state-for-this-client", &[("count", u64::from(missing).into())])
     };
-    PillState { tone: plain.tone, title: word(lang, id), detail }
+    PillState { tone: base_state.tone, title: word(lang, id), detail }
 }
 
+/// The pill for this availability. A held slot is `Silent` too, but counts as up: its writes only wait.
 fn describe(
     lang: Lang,
     world: &World,
-    service: &SlotAvailability,
+    availability: &SlotAvailability,
     servers: &[ContainerIx],
     name: &dyn Fn(ContainerIx) -> String,
 ) -> PillState {
-    let state = |tone, title: String, detail: String| PillState { tone, title, detail };
-    let count = |id: &str, count: u32| text(lang, id, &[("count", u64::from(count).into())]);
-    let (served, held) = (service.up(), service.up() - service.served());
-    let silent = service.count(|answer| matches!(answer, SlotStatus::Silent(_))) - held;
-    let refused = service.count(|answer| matches!(answer, SlotStatus::Refused(_)));
-    let unowned = service.count(|answer| answer == SlotStatus::Unowned);
-    let all = u32::from(Slot::COUNT);
-    if unowned == all {
+    let pill = |tone, title: String, detail: String| PillState { tone, title, detail };
+    let count_text = |id: &str, count_text: u32| text(lang, id, &[("count", u64::from(count_text).into())]);
+    let (up_count, held) = (availability.up(), availability.up() - availability.served());
+    let silent = availability.count(|status| matches!(status, SlotStatus::Silent(_))) - held;
+    let refused = availability.count(|status| matches!(status, SlotStatus::Refused(_)));
+    let unowned = availability.count(|status| status == SlotStatus::Unowned);
+    let slot_count = u32::from(Slot::COUNT);
+    if unowned == slot_count {
         let detail = match pending_job(world) {
             Some(job) => text(lang, "state-job-pending", &[("who", world.name(job).into())]),
             None => running(lang, world, servers),
         };
-        return state("pill idle", word(lang, "state-no-cluster"), detail);
+        return pill("pill idle", word(lang, "state-no-cluster"), detail);
     }
-    let lacks = |answer: SlotStatus| !answer.is_up();
-    if served < all && service.count(SlotStatus::is_read_only) == all - served {
-        return state(
+    let is_not_up = |status: SlotStatus| !status.is_up();
+    if up_count < slot_count && availability.count(SlotStatus::is_read_only) == slot_count - up_count {
+        return pill(
             "pill warn",
-            count("state-read-only", refused),
-            describe_owners(lang, service, lacks, name),
+            count_text("state-read-only", refused),
+            describe_owners(lang, availability, is_not_up, name),
         );
     }
-    if served == 0 {
-        return state("pill down", word(lang, "state-down"), word(lang, "state-none-served"));
+    if up_count == 0 {
+        return pill("pill down", word(lang, "state-down"), word(lang, "state-none-served"));
     }
-    if served == all && 0 < held {
-        let who = describe_owners(lang, service, |answer| answer == SlotStatus::HELD, name);
-        return state("pill held", word(lang, "state-held"), who);
+    if up_count == slot_count && 0 < held {
+        let owners = describe_owners(lang, availability, |status| status == SlotStatus::HELD, name);
+        return pill("pill held", word(lang, "state-held"), owners);
     }
-    if served == all {
+    if up_count == slot_count {
         let down = servers.iter().filter(|ix| is_down(world, **ix)).count();
-        let detail = match (service.cut_off.len(), down) {
-            (0, 0) => return state("pill", word(lang, "state-ok"), word(lang, "state-all-served")),
-            (0, down) => count("state-nodes-down", down as u32),
-            (away, 0) => count("state-cut-off", away as u32),
-            (away, down) => count("state-nodes-away", (away + down) as u32),
+        let detail = match (availability.cut_off.len(), down) {
+            (0, 0) => return pill("pill", word(lang, "state-ok"), word(lang, "state-all-served")),
+            (0, down) => count_text("state-nodes-down", down as u32),
+            (cut_off_count, 0) => count_text("state-cut-off", cut_off_count as u32),
+            (cut_off_count, down) => count_text("state-nodes-away", (cut_off_count + down) as u32),
         };
-        return state("pill weak", word(lang, "state-ok"), detail);
+        return pill("pill weak", word(lang, "state-ok"), detail);
     }
     let title = match (silent, refused, unowned) {
-        (0, 0, _) => count("state-unowned", unowned),
-        (0, _, 0) => count("state-refused", refused),
-        (_, 0, 0) => count("state-silent", silent),
+        (0, 0, _) => count_text("state-unowned", unowned),
+        (0, _, 0) => count_text("state-refused", refused),
+        (_, 0, 0) => count_text("state-silent", silent),
         // With several kinds of problem, the total is more useful than the count of one kind.
-        _ => count("state-not-served", all - served),
+        _ => count_text("state-not-served", slot_count - up_count),
     };
-    state("pill warn", title, describe_owners(lang, service, lacks, name))
+    pill("pill warn", title, describe_owners(lang, availability, is_not_up, name))
 }
 
 /// Whether a replica cannot take over yet, because it has not had its first copy. A master that was just replaced
@@ -133,7 +134,7 @@ fn has_unsynced_replica(run: &Run) -> bool {
 
 /// A container whose `redis-cli` or script has not finished, and may still create the cluster.
 fn pending_job(world: &World) -> Option<ContainerIx> {
-    let is_job = |own: &Container| matches!(own.program, Program::Cli { .. } | Program::Shell(_));
+    let is_job = |container_spec: &Container| matches!(container_spec.program, Program::Cli { .. } | Program::Shell(_));
     world.container_ixs().find(|&ix| {
         world.spec().container(ix).is_some_and(is_job)
             && !matches!(world.state(ix), ContainerState::Absent | ContainerState::Exited(_))
@@ -146,19 +147,19 @@ fn is_down(world: &World, ix: ContainerIx) -> bool {
         ContainerState::Exited(_) => true,
         ContainerState::Starting => world.node_id(ix).is_some(),
         // It was already down in the pasted listing.
-        ContainerState::Created => world.spec().container(ix).is_some_and(|own| own.starts_stopped),
+        ContainerState::Created => world.spec().container(ix).is_some_and(|container_spec| container_spec.starts_stopped),
         _ => false,
     }
 }
 
-/// Names the owner of the slots whose answer matches `is`, or gives the number of owners if there are several.
+/// Names the owner of the slots whose status matches `predicate`, or gives the number of owners if there are several.
 fn describe_owners(
     lang: Lang,
-    service: &SlotAvailability,
-    is: fn(SlotStatus) -> bool,
+    availability: &SlotAvailability,
+    predicate: fn(SlotStatus) -> bool,
     name: &dyn Fn(ContainerIx) -> String,
 ) -> String {
-    let spans = service.spans.iter().filter(|span| is(span.status));
+    let spans = availability.spans.iter().filter(|span| predicate(span.status));
     let mut owners: Vec<ContainerIx> = spans.filter_map(|span| span.owner).collect();
     owners.arrange(Ord::cmp);
     owners.dedup();

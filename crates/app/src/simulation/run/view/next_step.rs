@@ -22,17 +22,17 @@ pub(crate) struct Advice {
 }
 
 pub(crate) fn advice(session: &Session) -> Option<Advice> {
-    let is_own = session
+    let is_own_lab = session
         .labs
         .get(session.labs.open().lab)
         .is_some_and(|it| it.built_in_name.is_empty() && it.lesson.is_none());
     let had_cluster = |run: &Run| {
-        let services = run.timeline().availability_of(run.timeline().current_branch());
+        let samples = run.timeline().availability_of(run.timeline().current_branch());
         !run.initial_spec().is_fresh()
-            || services.iter().any(|(_, it)| it.served() == u32::from(Slot::COUNT))
+            || samples.iter().any(|(_, it)| it.served() == u32::from(Slot::COUNT))
     };
     let is_shown = session.screen().has_site_links && session.navigation.topic == Topic::Failover;
-    (is_own && is_shown && !session.run.iter().any(had_cluster)).then(|| next(session))?
+    (is_own_lab && is_shown && !session.run.iter().any(had_cluster)).then(|| next(session))?
 }
 
 /// The advice's buttons, repeated below the editor because the editor may cover the advice.
@@ -85,9 +85,9 @@ fn next(session: &Session) -> Option<Advice> {
 }
 
 fn file_problem(session: &Session) -> Option<Advice> {
-    let (lang, files, reading) =
+    let (lang, files, project) =
         (session.page.lang, session.editor.files(), session.editor.parsed());
-    let configs = reading.configs.values().map(String::as_str);
+    let configs = project.configs.values().map(String::as_str);
     let mut needed = files.compose_file().map(|(path, _)| path).into_iter().chain(configs);
     if let Some(path) = needed.find(|path| files.get(path).is_some_and(|it| it.trim().is_empty())) {
         let description = text(lang, "next-fill", &[("name", path.into())]);
@@ -97,11 +97,11 @@ fn file_problem(session: &Session) -> Option<Advice> {
         });
     }
     missing_files(session).or_else(|| {
-        let error = reading.diagnostics.iter().find(|it| it.severity() == Severity::Error);
+        let error = project.diagnostics.iter().find(|it| it.severity() == Severity::Error);
         let diagnostic = error
-            .or(reading.diagnostics.iter().find(|it| it.code == DiagnosticCode::ClusterDisabled))?;
-        let told = diagnostic.localize(lang);
-        let description = format!("{} {}", told.description, told.details.join(" "));
+            .or(project.diagnostics.iter().find(|it| it.code == DiagnosticCode::ClusterDisabled))?;
+        let localized = diagnostic.localize(lang);
+        let description = format!("{} {}", localized.description, localized.details.join(" "));
         Some(Advice {
             text: description,
             buttons: vec![file_button(lang, "next-open", &diagnostic.at.file)],
@@ -152,7 +152,7 @@ fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
     let (lang, world) = (session.page.lang, run.world());
     let nodes: Vec<_> = world.nodes().filter(|(_, node)| node.config().cluster_enabled).collect();
     let assigned = nodes.iter().map(|(_, node)| node.cluster().assigned_count()).max().unwrap_or(0);
-    let with = |id, name: &str, button: Option<Button>| {
+    let advice_with = |id, name: &str, button: Option<Button>| {
         let args = [
             ("name", name.into()),
             ("count", nodes.len().into()),
@@ -162,7 +162,7 @@ fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
     };
     if let Some(ix) = world.container_ixs().find(|ix| matches!(world.state(*ix), Exited(1..))) {
         let name = run.container_name(ix);
-        return with(
+        return advice_with(
             "next-exited",
             name,
             Some(command(lang, "next-logs", format!("docker logs {name}"))),
@@ -179,22 +179,22 @@ fn without_cluster(session: &Session, run: &Run) -> Option<Advice> {
         let play = || {
             Button::new(word(lang, "toast-play"), Message::Playback(PlaybackMessage::TogglePlay))
         };
-        return with("next-starting", "", (!session.playback.playing).then(play));
+        return advice_with("next-starting", "", (!session.playback.playing).then(play));
     }
     if nodes.len() < MIN_MASTERS {
         return match world.nodes().find(|(_, node)| !node.config().cluster_enabled) {
-            Some((ix, _)) => with("next-standalone", run.container_name(ix), None),
-            None => with("next-too-few", "", None),
+            Some((ix, _)) => advice_with("next-standalone", run.container_name(ix), None),
+            None => advice_with("next-too-few", "", None),
         };
     }
     if nodes.iter().any(|(_, node)| 1 < node.cluster().known_count()) || 0 < assigned {
-        return with("next-unassigned", "", None);
+        return advice_with("next-unassigned", "", None);
     }
     let servers = address::cluster_addresses(world.spec()).join(" ");
     let replicas = usize::from(2 * MIN_MASTERS <= nodes.len());
     let line =
         format!("redis-cli --cluster create {servers} --cluster-replicas {replicas} --cluster-yes");
-    with("next-create", "", Some(command(lang, "next-create-button", line)))
+    advice_with("next-create", "", Some(command(lang, "next-create-button", line)))
 }
 
 /// Whether the servers were started from other files, by Boot or from the console.

@@ -27,12 +27,12 @@ impl Observers<'_> {
         }
         let (mut observers, mut pfail, mut fail, mut reports) = (0, 0, 0, 0);
         let mut suspecting_masters = Vec::new();
-        for (observer, belief) in self.entries_for(id) {
+        for (observer, entry) in self.entries_for(id) {
             observers += 1;
-            pfail += u32::from(belief.flags.has(Flags::PFAIL));
-            fail += u32::from(belief.flags.has(Flags::FAIL));
-            reports = reports.max(belief.reports);
-            if belief.flags.has(Flags::PFAIL) && owners.contains(&self.members.0[observer].ix) {
+            pfail += u32::from(entry.flags.has(Flags::PFAIL));
+            fail += u32::from(entry.flags.has(Flags::FAIL));
+            reports = reports.max(entry.reports);
+            if entry.flags.has(Flags::PFAIL) && owners.contains(&self.members.0[observer].ix) {
                 suspecting_masters.push(observer);
             }
         }
@@ -53,14 +53,14 @@ impl Observers<'_> {
         &self,
         lang: Lang,
         about: usize,
-        opinions: &FailureFlags,
+        failure_flags: &FailureFlags,
     ) -> Option<String> {
-        Some(match opinions.fail {
+        Some(match failure_flags.fail {
             0 => return None,
-            all if all == opinions.observers => word(lang, "tag-fail"),
+            all if all == failure_flags.observers => word(lang, "tag-fail"),
             1 => {
-                let mut beliefs = self.entries_for(self.members.0[about].id?);
-                let (index, _) = beliefs.find(|(_, belief)| belief.flags.has(Flags::FAIL))?;
+                let mut entries = self.entries_for(self.members.0[about].id?);
+                let (index, _) = entries.find(|(_, entry)| entry.flags.has(Flags::FAIL))?;
                 text(lang, "tag-fail-one", &[("who", self.members.0[index].name.as_str().into())])
             }
             count => text(lang, "tag-fail-some", &[("count", u64::from(count).into())]),
@@ -82,11 +82,11 @@ impl Observers<'_> {
     /// A node that another master still marks FAIL has only just returned, and its own view is stale.
     fn is_marked_failed(&self, member: &Member) -> bool {
         let master = self.members.0.iter().find(|other| {
-            let owns = other.own_entry().is_some_and(|belief| !belief.slots.is_empty());
-            other.ix != member.ix && owns && self.is_observer(other)
+            let owns_slots = other.own_entry().is_some_and(|entry| !entry.slots.is_empty());
+            other.ix != member.ix && owns_slots && self.is_observer(other)
         });
         master
             .and_then(|it| it.entry_for(member.id?))
-            .is_some_and(|belief| belief.flags.has(Flags::FAIL))
+            .is_some_and(|entry| entry.flags.has(Flags::FAIL))
     }
 }

@@ -16,8 +16,8 @@ pub(crate) fn why_not_fixable(lang: Lang, run: &Run, entry: ContainerIx) -> Opti
     let world = run.world();
     let cluster = world.node(entry)?.cluster();
     let is_silent = |ix| {
-        let answer = world.slot_status_from(Place::Host, ix);
-        matches!(answer, SlotStatus::Silent(why) if why != NoReplyReason::Held)
+        let status = world.slot_status_from(Place::Host, ix);
+        matches!(status, SlotStatus::Silent(why) if why != NoReplyReason::Held)
     };
     let peers = cluster.peers().map(|(_, peer)| peer);
     let needed = peers.filter(|it| it.flags().has(Flags::MASTER) || it.id() == cluster.myself());

@@ -1,6 +1,6 @@
 //! Collects the per-server data that the stage draws: the real state of each process, and its view of the cluster.
 //!
-//! The two are kept apart: `state` is what is true, and `belief` is what the node's own table says.
+//! The two are kept apart: `state` is what is true, and `node_table` is what the node itself believes.
 
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
@@ -158,9 +158,9 @@ fn table_entry(node: &Node, now: Time, ix: PeerIx) -> Option<NodeTableEntry> {
     let cluster = node.cluster();
     let peer = cluster.peer(ix);
     let reports = || {
-        let own = u32::from(!cluster.me().slots().is_empty());
+        let own_report = u32::from(!cluster.me().slots().is_empty());
         let timeout = node.config().cluster_node_timeout;
-        cluster.failure_reports(now, ix, timeout) as u32 + own
+        cluster.failure_reports(now, ix, timeout) as u32 + own_report
     };
     (!peer.in_handshake()).then(|| NodeTableEntry {
         id: peer.id(),
@@ -201,24 +201,24 @@ impl<'a> Members<'a> {
     /// The servers that the page shows, as they are now.
     pub fn of(run: &'a Run) -> Members<'a> {
         let servers = run.shown_servers().iter().enumerate();
-        Members::new(servers.map(|(place, &ix)| member(run, run.shown_name(place), ix)).collect())
+        Members::new(servers.map(|(index, &ix)| member(run, run.shown_name(index), ix)).collect())
     }
     /// All servers, including the removed ones.
     pub(crate) fn all(run: &'a Run) -> Members<'a> {
         let servers = run.servers().iter().enumerate();
-        Members::new(servers.map(|(place, &ix)| member(run, run.name(place), ix)).collect())
+        Members::new(servers.map(|(index, &ix)| member(run, run.name(index), ix)).collect())
     }
-    /// Indexes these servers, and fills in `theirs` for each one that does not respond.
+    /// Indexes these servers, and fills in `entry_from_peers` for each one that does not respond.
     pub fn new(members: Vec<Member<'a>>) -> Members<'a> {
-        let doubted =
+        let failing_ids =
             members.iter().flat_map(|member| member.failing_peers.iter().map(|line| line.id));
-        let doubted = doubted.gather();
-        let places = members.iter().enumerate().rev();
-        let places = places.filter_map(|(place, member)| Some((member.id?, place))).gather();
-        let mut members = Members(members, doubted, places);
-        for place in 0..members.0.len() {
-            if !members.0[place].is_responsive() {
-                members.0[place].entry_from_peers = members.newest_peer_entry(place);
+        let failing_ids = failing_ids.gather();
+        let indexes = members.iter().enumerate().rev();
+        let indexes = indexes.filter_map(|(index, member)| Some((member.id?, index))).gather();
+        let mut members = Members(members, failing_ids, indexes);
+        for index in 0..members.0.len() {
+            if !members.0[index].is_responsive() {
+                members.0[index].entry_from_peers = members.newest_peer_entry(index);
             }
         }
         members
@@ -228,8 +228,8 @@ impl<'a> Members<'a> {
         self.1.contains(&id)
     }
     /// The entry with the highest config epoch that a responding server has for this one.
-    fn newest_peer_entry(&self, place: usize) -> Option<NodeTableEntry> {
-        let about = &self.0[place];
+    fn newest_peer_entry(&self, index: usize) -> Option<NodeTableEntry> {
+        let about = &self.0[index];
         let others = self.0.iter().filter(|other| other.is_responsive() && other.ix != about.ix);
         others.filter_map(|other| other.entry_for(about.id?)).max_by_key(|line| line.config_epoch)
     }
@@ -244,7 +244,7 @@ impl<'a> Members<'a> {
     /// A node's name, or the first digits of its ID if it is not a member.
     pub fn name(&self, id: NodeId) -> String {
         match self.index_of(id) {
-            Some(place) => self.0[place].name.clone(),
+            Some(index) => self.0[index].name.clone(),
             None => id.to_string()[..8].to_owned(),
         }
     }
@@ -256,16 +256,16 @@ impl<'a> Members<'a> {
         {
             return Some(own);
         }
-        let theirs = about.entry_from_peers.as_ref();
+        let from_peers = about.entry_from_peers.as_ref();
         // If a replica died before announcing its role, the others see it as a master without slots.
-        let unheard =
+        let has_no_role =
             |line: &&NodeTableEntry| line.slots.is_empty() && !line.flags.has(Flags::REPLICA);
-        let last = about.saved_entry.as_ref();
-        match (theirs, last) {
-            (Some(line), Some(last)) if unheard(&line) && last.flags.has(Flags::REPLICA) => {
-                Some(last)
+        let saved = about.saved_entry.as_ref();
+        match (from_peers, saved) {
+            (Some(line), Some(saved)) if has_no_role(&line) && saved.flags.has(Flags::REPLICA) => {
+                Some(saved)
             }
-            (theirs, last) => theirs.or(last),
+            (from_peers, saved) => from_peers.or(saved),
         }
     }
     /// The index of a member's master, according to the member's most current entry.
@@ -279,7 +279,7 @@ fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
     let spec = world.spec();
     let container = spec.container(ix).map(|c| c.name.clone()).unwrap_or_default();
     let node = world.node(ix);
-    let of = |ix| node.and_then(|node| table_entry(node, world.now(), ix));
+    let entry_of = |ix| node.and_then(|node| table_entry(node, world.now(), ix));
     Member {
         ix,
         container,
@@ -289,11 +289,11 @@ fn member<'a>(run: &'a Run, name: &str, ix: ContainerIx) -> Member<'a> {
         id: node.map(|n| n.cluster().myself()).or(run.last_id(ix)),
         state: state(world, ix),
         is_isolated: is_isolated(world, ix),
-        own_entry: of(PeerIx::MYSELF),
+        own_entry: entry_of(PeerIx::MYSELF),
         failing_peers: node
             .into_iter()
             .flat_map(|node| node.cluster().failing_peers())
-            .filter_map(of)
+            .filter_map(entry_of)
             .collect(),
         node_table: node.map_or(NodeTable::None, |node| NodeTable::Live(node, world.now())),
         entry_from_peers: None,
@@ -333,31 +333,31 @@ fn state(world: &World, ix: ContainerIx) -> ProcessState {
 /// Whether a rule drops all traffic between this container and the rest.
 fn is_isolated(world: &World, ix: ContainerIx) -> bool {
     let here = Place::Container(ix);
-    let alone = |group: &PlaceSet| matches!(group, PlaceSet::Only(places) if *places == [here]);
+    let is_only_it = |group: &PlaceSet| matches!(group, PlaceSet::Only(places) if *places == [here]);
     world.rules().any(|rule| {
-        rule.verdict == RuleEffect::Drop && (alone(&rule.from) || alone(&rule.to)) && rule.both_ways
+        rule.verdict == RuleEffect::Drop && (is_only_it(&rule.from) || is_only_it(&rule.to)) && rule.both_ways
     })
 }
 
 /// The election that this server has under way, reconstructed from its log entries.
 fn candidate(run: &Run, ix: ContainerIx) -> Option<Candidate> {
     let log = run.log();
-    let mine = until(run.index().of(ix), log.len());
+    let entries = until(run.index().of(ix), log.len());
     let timeout = run.world().node(ix)?.config().election_timeout().micros();
-    let mut heard = None;
-    for &place in mine.iter().rev().take(64) {
-        match &log[place].kind {
+    let mut latest_votes = None;
+    for &index in entries.iter().rev().take(64) {
+        match &log[index].kind {
             EntryKind::Server(ServerEvent::VoteReceived { votes, .. }) => {
-                heard = heard.or(Some(*votes))
+                latest_votes = latest_votes.or(Some(*votes))
             }
             // A candidate gives up if it has too few votes by then. In Redis: `auth_timeout`.
             EntryKind::Server(ServerEvent::ElectionStarted { .. })
-                if timeout < run.world().now().micros_since(log[place].at) =>
+                if timeout < run.world().now().micros_since(log[index].at) =>
             {
                 return None;
             }
             EntryKind::Server(ServerEvent::ElectionStarted { epoch, needed }) => {
-                let votes = heard.unwrap_or(0);
+                let votes = latest_votes.unwrap_or(0);
                 return Some(Candidate { epoch: epoch.0, votes, needed: *needed });
             }
             EntryKind::Server(

@@ -31,15 +31,15 @@ impl OwnedSlots {
 }
 
 /// All slot ranges in order, from slot 0.
-pub(crate) fn slot_ranges(members: &Members, service: &SlotAvailability) -> Vec<OwnedSlots> {
-    let place = |ix| members.0.iter().position(|member| member.ix == ix);
-    let run = |span: &slotlab_engine::sim::availability::SlotSpan| OwnedSlots {
+pub(crate) fn slot_ranges(members: &Members, availability: &SlotAvailability) -> Vec<OwnedSlots> {
+    let index_of = |ix| members.0.iter().position(|member| member.ix == ix);
+    let to_range = |span: &slotlab_engine::sim::availability::SlotSpan| OwnedSlots {
         first: span.first.number(),
         last: span.last.number(),
-        owner: span.owner.and_then(place),
+        owner: span.owner.and_then(index_of),
         answer: span.status,
     };
-    service.spans.iter().map(run).collect()
+    availability.spans.iter().map(to_range).collect()
 }
 
 /// A range of slots that is being migrated from one master to another.
@@ -74,9 +74,9 @@ pub(crate) fn migrating_ranges(
             }
         }
     }
-    let place = |ix| members.0.iter().position(|member| member.ix == ix);
+    let member_index = |ix| members.0.iter().position(|member| member.ix == ix);
     for migration in super::atomic_migrations::all(run).iter().filter(|it| it.ended().is_none()) {
-        let Some((from, to)) = place(migration.source).zip(place(migration.target)) else {
+        let Some((from, to)) = member_index(migration.source).zip(member_index(migration.target)) else {
             continue;
         };
         ranges.extend(migration.job.slots.ranges().into_iter().map(|(first, last)| {
@@ -90,41 +90,41 @@ pub(crate) fn migrating_ranges(
 pub(crate) fn shard_numbers(
     run: &app::simulation::run::Run,
     members: &Members,
-    service: &SlotAvailability,
+    availability: &SlotAvailability,
 ) -> Vec<Option<usize>> {
-    let (seats, now) = (run.shown_placement(), run.world().now());
-    if seats.are_settled() {
-        (0..members.0.len()).map(|place| seats.shard(place, now)).collect()
+    let (placement, now) = (run.shown_placement(), run.world().now());
+    if placement.are_settled() {
+        (0..members.0.len()).map(|index| placement.shard(index, now)).collect()
     } else {
-        shards(members, &slot_ranges(members, service))
+        shards(members, &slot_ranges(members, availability))
     }
 }
 
 /// Each member's shard number, from 0. Shards are ordered by the start of their largest range, and a replica is in its
 /// master's shard.
-fn shards(members: &Members, runs: &[OwnedSlots]) -> Vec<Option<usize>> {
+fn shards(members: &Members, ranges: &[OwnedSlots]) -> Vec<Option<usize>> {
     let mut largest: Vec<Option<OwnedSlots>> = vec![None; members.0.len()];
-    for run in runs {
-        if let Some(place) = run.owner
-            && largest[place].is_none_or(|best| best.len() < run.len())
+    for range in ranges {
+        if let Some(index) = range.owner
+            && largest[index].is_none_or(|best| best.len() < range.len())
         {
-            largest[place] = Some(*run);
+            largest[index] = Some(*range);
         }
     }
     let mut masters: Vec<(u16, usize)> = largest
         .iter()
         .enumerate()
-        .filter_map(|(place, run)| Some((run.as_ref()?.first, place)))
+        .filter_map(|(index, range)| Some((range.as_ref()?.first, index)))
         .collect();
     masters.arrange(Ord::cmp);
     let mut shard = vec![None; members.0.len()];
-    for (number, &(_, place)) in masters.iter().enumerate() {
-        shard[place] = Some(number);
+    for (number, &(_, index)) in masters.iter().enumerate() {
+        shard[index] = Some(number);
     }
-    for (place, member) in members.0.iter().enumerate() {
-        if shard[place].is_none() {
+    for (index, member) in members.0.iter().enumerate() {
+        if shard[index].is_none() {
             let master = members.master_of(member);
-            shard[place] = master
+            shard[index] = master
                 .filter(|&master| largest[master].is_some())
                 .and_then(|m| masters.iter().position(|&(_, p)| p == m));
         }

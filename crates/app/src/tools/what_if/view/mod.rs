@@ -101,13 +101,13 @@ const fn label(tool: Tool) -> &'static str {
 #[inline(never)]
 fn column(session: &Session) -> WhatIfView {
     let (state, lang) = (&session.tools.what_if, session.page.lang);
-    let (open, cluster) = (state.options.tool(), capture(session.run.as_ref()));
+    let (open_tool, cluster) = (state.options.tool(), capture(session.run.as_ref()));
     let files = session.editor.files();
     let is_current = state.task().is_some_and(|task| {
         task.is_for(&cluster, &state.options) && task.is_for_script(state.script(files), files)
     });
-    let question = |tool: Tool| Button {
-        is_on: tool == open,
+    let tool_button = |tool: Tool| Button {
+        is_on: tool == open_tool,
         ..button(
             lang,
             label(tool),
@@ -120,33 +120,33 @@ fn column(session: &Session) -> WhatIfView {
     let is_collapsible = !session.lessons.allows_all();
     let mut view = WhatIfView { is_collapsible, ..WhatIfView::default() };
     // A replay leads to Compare, with the two settings that it has tried.
-    let listed = Tool::ALL.into_iter().filter(|it| *it != Tool::Compare || *it == open);
-    view.tools = listed.map(question).collect();
-    view.title = word(lang, label(open));
+    let listed = Tool::ALL.into_iter().filter(|it| *it != Tool::Compare || *it == open_tool);
+    view.tools = listed.map(tool_button).collect();
+    view.title = word(lang, label(open_tool));
     let run = session.run.as_ref().filter(|_| cluster.is_ok());
-    let assumed = run.and_then(|run| state.options.capture(run).ok());
-    let assumed = assumed.as_ref().or(cluster.as_ref().ok());
-    fields::add(&mut view, lang, &state.options, assumed);
-    match open {
+    let assumed_cluster = run.and_then(|run| state.options.capture(run).ok());
+    let assumed_cluster = assumed_cluster.as_ref().or(cluster.as_ref().ok());
+    fields::add(&mut view, lang, &state.options, assumed_cluster);
+    match open_tool {
         Tool::Rehearse => rehearsal::add_form(&mut view, session),
         Tool::Search => view.intro = word(lang, "what-if-search-intro"),
         Tool::Report | Tool::Compare => {}
     }
     status::add(&mut view, session, cluster.as_ref().err(), is_current);
     let has_results = cluster.is_ok() && state.task().and_then(Task::error).is_none();
-    let analysed = state.analysis().filter(|_| has_results).map(|analysis| match analysis {
+    let analysed_cluster = state.analysis().filter(|_| has_results).map(|analysis| match analysis {
         ToolAnalysis::Report(it) => report::add(&mut view, session, it, is_current),
         ToolAnalysis::Compare(it) => add_comparison(&mut view, session, it),
         ToolAnalysis::Search(it) => add_search(&mut view, session, it),
         ToolAnalysis::Rehearse(it) => rehearsal::add(&mut view, session, it),
     });
-    if open != Tool::Search && analysed.is_some() {
+    if open_tool != Tool::Search && analysed_cluster.is_some() {
         view.buttons.push(button(lang, "what-if-share-results", WhatIfMessage::Share));
     }
-    if let Some(cluster) = analysed.or(assumed) {
+    if let Some(cluster) = analysed_cluster.or(assumed_cluster) {
         add_assumptions(&mut view, session, cluster);
     }
-    if open == Tool::Report && session.screen().has_site_links && session.screen().follows_run {
+    if open_tool == Tool::Report && session.screen().has_site_links && session.screen().follows_run {
         view.run.push(link(
             lang,
             "paste-door",
@@ -240,13 +240,13 @@ fn add_search<'a>(view: &mut WhatIfView, session: &Session, search: &'a Search) 
             (output::search::headline(lang, search), output::search::intro(lang, search));
         view.story = output::search::story(lang, search);
     }
-    if let Some(run) = session.tools.what_if.task().and_then(|task| task.link.as_ref()) {
+    if let Some(run_link) = session.tools.what_if.task().and_then(|task| task.link.as_ref()) {
         view.buttons
             .push(Button { is_on: true, ..button(lang, "what-if-watch", WhatIfMessage::WatchHit) });
-        let address = format!("{}{run}", links::prefix(&session.page));
-        view.notes.extend(length_warning(lang, &address).filter(|_| run.len() <= MAX_LINK_LEN));
+        let address = format!("{}{run_link}", links::prefix(&session.page));
+        view.notes.extend(length_warning(lang, &address).filter(|_| run_link.len() <= MAX_LINK_LEN));
         let copy = link(lang, "what-if-copy-link", Message::Share(ShareMessage::Copy(address)));
-        view.buttons.extend((run.len() <= MAX_LINK_LEN).then_some(copy));
+        view.buttons.extend((run_link.len() <= MAX_LINK_LEN).then_some(copy));
     }
     &search.cluster
 }

@@ -68,10 +68,11 @@ fn hint(session: &Session, chosen: ScriptChoice<'_>) -> Field {
     if chosen != ScriptChoice::Own && session.tools.what_if.scripts.edited(chosen).is_some() {
         buttons.push(button(lang, "what-if-restore-example", WhatIfMessage::RestoreExample));
     }
-    let is_true = session.screen().is_saved || id != "what-if-hint-saved";
-    Field::Hint(if is_true { word(lang, id) } else { String::new() }, buttons)
+    let is_hint_true = session.screen().is_saved || id != "what-if-hint-saved";
+    Field::Hint(if is_hint_true { word(lang, id) } else { String::new() }, buttons)
 }
 
+/// Adds the results of a rehearsal to the view. Returns the cluster that it ran on.
 pub(super) fn add<'a>(
     view: &mut WhatIfView,
     session: &Session,

@@ -20,6 +20,7 @@ const MAX_UNGROUPED_NODES: usize = 12;
 /// A longer report is downloaded, not copied.
 const MAX_COPIED_CASES: usize = 500;
 
+/// Adds the report's tables, fix and buttons to the view. Returns the cluster that it analysed.
 pub(super) fn add<'a>(
     view: &mut WhatIfView,
     session: &Session,
@@ -49,13 +50,13 @@ pub(super) fn add<'a>(
             )
         }));
     }
-    let now = session.run.as_ref().map(|run| (run.instance_id(), run.user_actions()));
+    let run_state = session.run.as_ref().map(|run| (run.instance_id(), run.user_actions()));
     let applied = session
         .tools
         .what_if
         .applied
         .as_ref()
-        .filter(|it| Some(it.run) == now && session.undo.history.undone.is_empty());
+        .filter(|it| Some(it.run) == run_state && session.undo.history.undone.is_empty());
     if let Some(fix) = applied.and_then(|it| it.texts.get(lang as usize)).cloned() {
         (view.applied_warnings, view.applied_script) = (fix.warnings, fix.script);
         view.applied = Some(FixCard {

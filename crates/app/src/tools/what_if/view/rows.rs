@@ -41,12 +41,12 @@ fn row(
     (view.index, view.scope, view.roles) = (row.index, row.scope, row.roles);
     view.target = output::list(lang, &row.targets, MAX_TARGETS);
     if selected == Some(row.index) {
-        let all = (MAX_TARGETS < row.targets.len()).then(|| {
+        let same_result_note = (MAX_TARGETS < row.targets.len()).then(|| {
             let names = output::list(lang, &row.targets, MAX_SELECTED_TARGETS);
             text(lang, "what-if-same-result", &[("names", names.into())])
         });
         view.explanation =
-            Some(format!("{} {}", row.explanation, all.unwrap_or_default()).trim().into());
+            Some(format!("{} {}", row.explanation, same_result_note.unwrap_or_default()).trim().into());
     }
     if tally.runs() == 0 {
         return view;
@@ -56,7 +56,7 @@ fn row(
         [Verdict::LosesData, Verdict::StaysDown].into_iter().find(|it| 0 < tally.count(*it));
     view.class = worst.unwrap_or(tally.verdict()).name().into();
     (view.downtime, view.lost_writes) = (row.downtime, output::lost_writes(lang, tally));
-    view.loses_writes = tally.lost_writes().is_some_and(|(_, most)| 0 < most);
+    view.loses_writes = tally.lost_writes().is_some_and(|(_, max_lost)| 0 < max_lost);
     view.client_downtime = output::client::downtime(lang, tally);
     view.client_notes = output::client::diagnostics(lang, tally);
     view.client_fails = tally.has_unrecovered_client();

@@ -51,8 +51,8 @@ pub(super) fn add(
         _ => (String::new(), false),
     };
     view.progress = is_running.then(|| (done, total, text(lang, "what-if-progress", &args)));
-    let on = !is_current || task_state != Some(TaskState::Started);
-    let start = |id| Button { is_on: on, ..button(lang, id, WhatIfMessage::Run) };
+    let is_primary = !is_current || task_state != Some(TaskState::Started);
+    let start = |id| Button { is_on: is_primary, ..button(lang, id, WhatIfMessage::Run) };
     view.run = vec![match tool {
         _ if is_running => button(lang, "what-if-cancel", WhatIfMessage::Cancel),
         Tool::Search => start("what-if-search"),
@@ -75,9 +75,9 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
         view.title = word(lang, "what-if-title-no-verdict");
     }
     let (TaskError::Analysis(error), Some(run)) = (error, &session.run) else { return };
-    let is_listed =
+    let has_listing_gaps =
         run.is_as_pasted() && !slotlab_client_tools::paste::gaps(run.initial_spec()).is_empty();
-    let cause = if is_listed {
+    let cause = if has_listing_gaps {
         Some(outage::sentences(lang, run, &run.diagnosis()))
     } else {
         outage::cause(lang, run)
@@ -85,7 +85,7 @@ fn add_error(view: &mut WhatIfView, session: &Session, error: &TaskError) {
     let next = match cause.filter(|_| error.no_verdict_reason().is_some()) {
         Some(cause) => {
             // The diagnosis of a listing includes its reasons for no verdict.
-            view.status = if is_listed { cause } else { format!("{} {cause}", view.status) };
+            view.status = if has_listing_gaps { cause } else { format!("{} {cause}", view.status) };
             link(lang, "open-diagnosis", Message::Topic(Topic::Failover))
         }
         None if is_transient(run, error) => button(lang, "what-if-wait", WhatIfMessage::Wait),

@@ -21,8 +21,8 @@ pub(super) fn draw(
     let Source { session, view, .. } = *source;
     let mut details = Details { paragraphs: shown.paragraphs.clone(), ..Details::default() };
     let mut story = shown.story;
-    for Draft { card, story: other, .. } in others {
-        story = story.or(other.filter(|_| shown.card.kind == CardKind::Diagnosis));
+    for Draft { card, story: other_story, .. } in others {
+        story = story.or(other_story.filter(|_| shown.card.kind == CardKind::Diagnosis));
         // The diagnosis and the partition have their own sections.
         let has_section = matches!(card.kind, CardKind::Diagnosis | CardKind::Partition);
         let is_empty = card.kind == CardKind::Start && card.actions.is_empty()
@@ -47,6 +47,7 @@ pub(super) fn draw(
     details
 }
 
+/// The buttons under a story's figures: watch again, copy, and for a failure, show the application.
 fn actions(source: &Source<'_>, figures: &StoryCard) -> Vec<Button> {
     let (screen, mut actions) = (source.session.screen(), Vec::new());
     if screen.follows_run || screen.has_timeline {

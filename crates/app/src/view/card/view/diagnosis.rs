@@ -60,10 +60,10 @@ fn open(source: &Source<'_>) -> Option<Draft> {
 pub(super) fn shared_network(source: &Source<'_>) -> Option<Draft> {
     let (run, lang) = (source.run, source.lang);
     run.world().nodes().find(|(ix, _)| run.world().has_lost_network(*ix))?;
-    let (diagnosis, wording) =
+    let (diagnosis, formatter) =
         (run.diagnosis(), DiagnosisFormatter { lang, name: &|ix| run.name_of(ix) });
     let cause = diagnosis.causes().find(|it| matches!(it, Cause::SharedNetwork { .. }))?;
-    Some(Draft::new(CardKind::Diagnosis, wording.title(cause), Rich::of(&wording.cause(cause))))
+    Some(Draft::new(CardKind::Diagnosis, formatter.title(cause), Rich::of(&formatter.cause(cause))))
 }
 
 /// Adds the selected remedy, or else the best one. The best is only named once all have been tried.
@@ -90,8 +90,8 @@ fn add_remedy(source: &Source<'_>, remedies: &RemediesView, draft: &mut Draft) {
     let [main, other] = if is_harmful { [watch, apply] } else { [apply, watch] };
     draft.add(main, ActionStyle::Main);
     draft.add(other, ActionStyle::Plain);
-    if let others @ 1.. = remedies.rows.len().saturating_sub(1) {
-        let label = text(lang, "card-other-remedies", &[("count", others.into())]);
+    if let other_count @ 1.. = remedies.rows.len().saturating_sub(1) {
+        let label = text(lang, "card-other-remedies", &[("count", other_count.into())]);
         draft.add(
             Button::new(label, Message::Card(CardMessage::ShowDetails(true))),
             ActionStyle::Plain,

@@ -23,23 +23,24 @@ use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::card::{ActionStyle, Block, CardKind};
 use slotlab_ui_protocol::view::rich::{self, Rich, RichPiece};
 
+/// The card of one chapter of the failure story at `index`.
 pub(super) fn chapter(
     source: &Source<'_>,
     index: usize,
-    nth: usize,
+    chapter_index: usize,
     status: Status,
 ) -> Option<Draft> {
     let mut story = known_story(source.run, index)?;
-    if story.chapters.get(nth)?.kind == ChapterKind::Unresponsive {
+    if story.chapters.get(chapter_index)?.kind == ChapterKind::Unresponsive {
         story.fault = present_fault(source, &story);
     }
-    let chapter = story.chapters.get(nth)?;
+    let chapter = story.chapters.get(chapter_index)?;
     let mut draft = with_narrator(source.session, source.run, |narrator| {
-        let told = narrator.chapter(&story, chapter);
+        let narration = narrator.chapter(&story, chapter);
         let mut draft = Draft::new(
             CardKind::Chapter,
-            told.title,
-            Rich::of_narration(source.lang, &told.description),
+            narration.title,
+            Rich::of_narration(source.lang, &narration.description),
         );
         let voters = chapter_text::voters_in(narrator, &story, chapter.kind);
         draft.card.block = (!voters.is_empty()).then_some(Block::Voters(voters));
@@ -111,7 +112,7 @@ fn describe_restart(source: &Source<'_>, story: &Story, kind: ChapterKind, draft
 /// timeout ends.
 fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft) {
     let (run, lang) = (source.run, source.lang);
-    let Some(cut) = client_side::partition(run).filter(|it| it.cut_off == [story.node]) else {
+    let Some(split) = client_side::partition(run).filter(|it| it.cut_off == [story.node]) else {
         return;
     };
     let (Some(master), Some(replica)) = (run.world().node(story.node), run.replica_of(story.node))
@@ -128,9 +129,9 @@ fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft
         .filter(|it| it.node() == Some(story.node) && it.outcome == Outcome::Acknowledged)
         .filter(|it| 0 < it.times_applied())
         .collect();
-    let own = confirmed.iter().find(|it| it.kind != ClientKind::Application);
-    let is_behind = client_side::is_behind_partition(run, &cut, source.session.foreground());
-    let id = match own {
+    let user_write = confirmed.iter().find(|it| it.kind != ClientKind::Application);
+    let is_behind = client_side::is_behind_partition(run, &split, source.session.foreground());
+    let id = match user_write {
         Some(_) => "card-still-writes.written",
         None if is_behind && confirmed.is_empty() && source.session.embed.figure.is_none() => {
             "card-still-writes.says"
@@ -140,7 +141,7 @@ fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft
     let args = [
         ("of", run.name_of(story.node).into()),
         ("replica", run.name_of(replica).into()),
-        ("write", own.map(|it| lost_writes::command(it)).unwrap_or_default().into()),
+        ("write", user_write.map(|it| lost_writes::command(it)).unwrap_or_default().into()),
     ];
     draft.card.title = text(lang, "card-still-writes", &args);
     draft.paragraphs.push(std::mem::replace(&mut draft.card.text, rich::text(lang, id, &args)));
@@ -178,7 +179,7 @@ pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
 /// Describes servers that all stopped at once and are back. None was left to notice, so no single node's story fits.
 fn describe_total_outage(source: &Source<'_>, story: &Story, draft: &mut Draft) {
     let (run, world) = (source.run, source.run.world());
-    let stopped = |node: &ContainerIx| {
+    let stopped_together = |node: &ContainerIx| {
         run.stories().all().any(|it| {
             it.node == *node
                 && it.began == story.began
@@ -186,7 +187,7 @@ fn describe_total_outage(source: &Source<'_>, story: &Story, draft: &mut Draft) 
         })
     };
     let servers = run.shown_servers();
-    let is_total = 1 < servers.len() && servers.iter().all(stopped);
+    let is_total = 1 < servers.len() && servers.iter().all(stopped_together);
     if is_total
         && servers.iter().all(|it| world.node(*it).is_some())
         && !matches!(story.outcome, StoryOutcome::TookOver { .. })
@@ -200,11 +201,12 @@ fn describe_total_outage(source: &Source<'_>, story: &Story, draft: &mut Draft) 
     }
 }
 
+/// The summary of a completed failover, with the duration of each phase.
 fn took_over(
     source: &Source<'_>,
     narrator: &Narrator<'_>,
     story: &Story,
-    by: ContainerIx,
+    successor: ContainerIx,
 ) -> Draft {
     let (run, lang) = (source.run, source.lang);
     let mut args = narrator.common_args(story);
@@ -226,18 +228,18 @@ fn took_over(
             )
         }
     };
-    let is_alone = run.replica_of(by).is_none() && story.fault != Fault::ManualFailover;
+    let lacks_replica = run.replica_of(successor).is_none() && story.fault != Fault::ManualFailover;
     let description =
-        join([keys].into_iter().chain(is_alone.then(|| word(lang, "card-no-replica"))));
+        join([keys].into_iter().chain(lacks_replica.then(|| word(lang, "card-no-replica"))));
     let mut draft = Draft::new(
         CardKind::Summary,
         text(lang, "card-replaced", &args),
         Rich::of_narration(lang, &description),
     );
     let (mut timings, mut elapsed) = (Vec::<(String, String)>::new(), 0);
-    for number in story.measurements(narrator.now) {
-        let id = match number.metric {
-            Metric::DetectionTime if 0 < number.value => "card-time-noticed",
+    for metric_value in story.measurements(narrator.now) {
+        let id = match metric_value.metric {
+            Metric::DetectionTime if 0 < metric_value.value => "card-time-noticed",
             Metric::AgreementTime => "card-agreed",
             Metric::ElectionTime if story.voters().is_empty() => "card-took-over",
             Metric::ElectionTime => "card-time-voted",
@@ -246,9 +248,9 @@ fn took_over(
         let sign = if timings.is_empty() { "" } else { "+" };
         // Each phase ends at a rounded moment, so that the phases add up to the rounded total.
         let rounded = |micros: u64| (micros + 50_000) / 100_000 * 100_000;
-        let span = rounded(elapsed + number.value) - rounded(elapsed);
-        elapsed += number.value;
-        let span = narrator.duration(if number.value < 100_000 { number.value } else { span });
+        let span = rounded(elapsed + metric_value.value) - rounded(elapsed);
+        elapsed += metric_value.value;
+        let span = narrator.duration(if metric_value.value < 100_000 { metric_value.value } else { span });
         timings.push((text(lang, id, &args), format!("{sign}{span}")));
     }
     draft.card.block = Some(Block::Timings(timings));

@@ -84,8 +84,8 @@ pub(crate) fn draw(
         draft.card.notes.extend(results::removed_keys(&source));
     }
     draft.card.notes.extend(hints::notes(session, run));
-    let said = draft.card.text.to_text();
-    draft.card.notes.retain(|it| it.to_text() != said);
+    let card_text = draft.card.text.to_text();
+    draft.card.notes.retain(|it| it.to_text() != card_text);
     draft.shorten();
     if shows_details {
         // An older result may no longer be true.
@@ -164,6 +164,7 @@ fn has_just_acted(session: &Session) -> bool {
     session.undo.history.needs_time() && session.run.iter().any(is_now)
 }
 
+/// Adds the undo feedback and the screen reader announcement, and limits the number of actions.
 fn finish(session: &Session, view: &View, draft: Draft) -> Card {
     let Draft { mut card, has_live_counts, aria_label, .. } = draft;
     card.actions.truncate(MAX_ACTIONS);
@@ -179,13 +180,13 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
         return card;
     }
     // A repeated chapter is shown too briefly for a screen reader to read its text.
-    let is_brisk = card.kind == CardKind::Chapter
+    let is_brief = card.kind == CardKind::Chapter
         && session.playback.playing
         && session.playback.auto_speed.is_fast();
     let [title, description] =
         aria_label.unwrap_or_else(|| [card.title.clone(), card.text.to_text()]);
     let mut parts = vec![sentences::with_full_stop(&title)];
-    if !has_live_counts && !is_brisk {
+    if !has_live_counts && !is_brief {
         parts.push(description);
         match &card.block {
             Some(Block::Remedy(it)) => parts.push(format!("{}: {}.", it.title, it.label)),
@@ -194,12 +195,12 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
         }
     }
     parts.extend(card.notes.iter().map(Rich::to_text));
-    let is_way_on = |it: &&CardAction| it.style.is_main() || card.kind != CardKind::Editor;
+    let is_next_action = |it: &&CardAction| it.style.is_main() || card.kind != CardKind::Editor;
     let next = card
         .actions
         .first()
-        .filter(is_way_on)
-        .filter(|it| it.button.message.is_some() && !is_brisk);
+        .filter(is_next_action)
+        .filter(|it| it.button.message.is_some() && !is_brief);
     parts.extend(next.map(|it| {
         let action = format!("{} {}", it.button.label, it.code);
         text(session.page.lang, "card-next-action", &[("action", action.trim_end().into())])

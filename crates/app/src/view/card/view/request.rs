@@ -20,7 +20,7 @@ pub(super) fn draw(source: &Source<'_>) -> Option<Draft> {
         position.and_then(|it| request.at_hop(it.0)).unwrap_or_else(|| result.clone());
     let mut draft = Draft::new(CardKind::Request, title, Rich::of(&description));
     // A screen reader hears the result at once, and a hop only when the user selects it.
-    draft.aria_label = position.is_some_and(|(_, plays)| plays).then_some(result);
+    draft.aria_label = position.is_some_and(|(_, is_playing)| is_playing).then_some(result);
     let row = |(index, hop): (usize, &Hop)| {
         let message = if position == Some((index, false)) {
             RequestsMessage::ShowLatest

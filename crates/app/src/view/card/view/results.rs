@@ -35,6 +35,7 @@ pub(super) fn headline(source: &Source<'_>) -> [String; 2] {
     headline.map(|it| [it.lead, it.rest]).unwrap_or_default()
 }
 
+/// The card with the progress or the result of adding keys.
 pub(super) fn keys(source: &Source<'_>) -> Option<Draft> {
     let (lang, progress) = (source.lang, actions::progress(source.run)?);
     let mut title = Rich::of(&result_text(lang, progress));
@@ -77,6 +78,7 @@ pub(super) fn removal(source: &Source<'_>, node: ContainerIx) -> Draft {
     Draft::new(CardKind::Change, text(source.lang, "nodes-you-removed", &args), description)
 }
 
+/// The card after a remedy was applied. It says whether the cluster is healthy again.
 #[inline(never)]
 pub(super) fn remedy(source: &Source<'_>) -> Option<Draft> {
     let (lang, (_, titles)) = (source.lang, source.session.controls.card.applied_remedy.as_ref()?);
@@ -107,20 +109,21 @@ pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
     } else {
         "card-replica-moved"
     };
-    let alone =
+    let without_replica =
         run.world().availability().owners().into_iter().filter(|it| run.replica_of(*it).is_none());
-    let alone: Vec<_> = alone.map(|it| run.name_of(it)).collect();
-    let warning = alone.first().map(|first| {
+    let without_replica: Vec<_> = without_replica.map(|it| run.name_of(it)).collect();
+    let warning = without_replica.first().map(|first| {
         text(
             lang,
             "card-without-replica",
-            &[("who", first.as_str().into()), ("others", (alone.len() - 1).into())],
+            &[("who", first.as_str().into()), ("others", (without_replica.len() - 1).into())],
         )
     });
     let description = join([text(lang, &format!("{id}.says"), &args)].into_iter().chain(warning));
     Some(Draft::new(CardKind::Change, text(lang, id, &args), Rich::of(&description)))
 }
 
+/// The card that lists what has changed since the last baseline. `None` if nothing has.
 #[inline(never)]
 pub(super) fn changes(source: &Source<'_>) -> Option<Draft> {
     let Source { run, lang, .. } = *source;
@@ -145,6 +148,7 @@ pub(super) fn removed_keys(source: &Source<'_>) -> Option<Rich> {
     (!note.is_empty()).then(|| Rich::of(&note))
 }
 
+/// The card of the action whose entry is at `index` in the run's log.
 pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
     let title = log_sentence::of(source.lang, source.run, &source.run.log()[index])?;
     let has_cluster = !source.run.world().availability().owners().is_empty();
@@ -159,6 +163,7 @@ pub(super) fn action(source: &Source<'_>, index: usize) -> Option<Draft> {
     Some(Draft { has_live_counts: true, ..draft })
 }
 
+/// The card that is shown before anything has happened.
 pub(super) fn start(source: &Source<'_>) -> Draft {
     let Source { session, run, view, lang, .. } = *source;
     let [lead, rest] = headline(source);

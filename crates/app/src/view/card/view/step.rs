@@ -19,12 +19,12 @@ use slotlab_ui_protocol::view::rich::Rich;
 /// The card for the open step. `None` if any information about the run would give away an answer.
 #[inline(never)]
 pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draft> {
-    let (session, class) = (source.session, &source.session.lessons);
-    let mut news = candidates.iter().filter(|it| is_event(source, it));
-    let event = news.find_map(|it| describe(source, *it));
+    let (session, lessons) = (source.session, &source.session.lessons);
+    let mut events = candidates.iter().filter(|it| is_event(source, it));
+    let event = events.find_map(|it| describe(source, *it));
     let is_exercise =
-        class.active.iter().any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
-    let has_details = is_exercise && !class.withholds_explanations();
+        lessons.active.iter().any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
+    let has_details = is_exercise && !lessons.withholds_explanations();
     if has_details && (source.shows_details || session.controls.diagnosis.is_requested) {
         let start = || Some(super::results::start(source));
         let mut draft = diagnosis::draw(source).or(event).or_else(start)?;
@@ -34,11 +34,11 @@ pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draf
     }
     // A solved step's own result takes the place of the event, unless that has a comparison.
     let has_result = session.lesson_state().part().is_some_and(|it| it.rule.is_some())
-        && class.active.iter().any(|at| at.phase == PartPhase::Solved);
-    let compares = |it: &Draft| {
+        && lessons.active.iter().any(|at| at.phase == PartPhase::Solved);
+    let has_comparison = |it: &Draft| {
         matches!(it.card.block, Some(Block::Comparison(_))) && session.sections().has(Section::ModN)
     };
-    let mut draft = match event.filter(|it| !has_result || compares(it)) {
+    let mut draft = match event.filter(|it| !has_result || has_comparison(it)) {
         Some(event) => shortened(source, event),
         None if has_details => Draft::default(),
         None => return None,
@@ -52,19 +52,19 @@ pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draf
 /// Whether the step may report this subject. The step's own setup is not reported, except for a partition that still
 /// exists.
 fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
-    let class = &source.session.lessons;
-    let Some(at) = &class.active else { return false };
+    let lessons = &source.session.lessons;
+    let Some(at) = &lessons.active else { return false };
     let is_acting =
         matches!(at.phase, PartPhase::Watching(_) | PartPhase::Working | PartPhase::Solved);
     let is_new = at.part_start().is_some_and(|begin| begin.at < candidate.at);
     let is_watching = matches!(at.phase, PartPhase::Watching(_));
     let is_reported = match candidate.subject {
         Subject::Partition => return is_acting && source.session.screen().has_node_menu,
-        Subject::Chapter { .. } => !class.hides_replicas(),
+        Subject::Chapter { .. } => !lessons.hides_replicas(),
         // A summary has the figures that a graded question may ask for.
-        _ if class.has_graded_questions() => false,
-        Subject::Outcome { .. } | Subject::LostWrites => !class.hides_replicas(),
-        Subject::Operation { .. } => !class.ignores_operations(),
+        _ if lessons.has_graded_questions() => false,
+        Subject::Outcome { .. } | Subject::LostWrites => !lessons.hides_replicas(),
+        Subject::Operation { .. } => !lessons.ignores_operations(),
         // A form and the prompt show their own replies.
         Subject::Keys => source.session.sections().has(Section::AddKeys),
         Subject::Traffic => source.session.sections().has(Section::Traffic),
@@ -76,11 +76,11 @@ fn is_event(source: &Source<'_>, candidate: &Candidate) -> bool {
         }
         Subject::Removal(_) | Subject::Action(_) | Subject::Remedy | Subject::ReplicaMove(_) => {
             let screen = source.session.screen();
-            !is_watching && (screen.has_bar() || screen.has_node_menu) && !class.hides_replicas()
+            !is_watching && (screen.has_bar() || screen.has_node_menu) && !lessons.hides_replicas()
         }
         Subject::Start | Subject::Changes => false,
     };
-    is_acting && is_new && is_reported && !class.awaits_answer() && !shows_board(source.session)
+    is_acting && is_new && is_reported && !lessons.awaits_answer() && !shows_board(source.session)
 }
 
 /// Shortens an event's card to what the step's pace narrates and the task needs, because the step's own text comes
@@ -90,16 +90,16 @@ fn shortened(source: &Source<'_>, mut draft: Draft) -> Draft {
     let is_working = session.lessons.active.iter().any(|at| at.phase == PartPhase::Working);
     draft.shorten();
     let card = &mut draft.card;
-    let is_told = match card.kind {
+    let is_narrated = match card.kind {
         CardKind::Chapter | CardKind::Summary => pace.is_none_or(Pace::is_narrated),
         CardKind::Change | CardKind::Partition => false,
         _ => true,
     };
-    if !is_told {
+    if !is_narrated {
         card.text = Rich::default();
     }
     card.block.take_if(|block| match block {
-        Block::Voters(_) => !is_told,
+        Block::Voters(_) => !is_narrated,
         Block::Comparison(_) => !session.sections().has(Section::ModN),
         Block::ClientSide if session.lessons.allows(Control::Pins) => true,
         Block::ClientSide => {

@@ -22,8 +22,8 @@ pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
         return Err(too_many_args(call));
     }
     let (host, port) = (&call.argv[2], &call.argv[3]);
-    let bad_port = |what: &str, word: &Bytes| {
-        CommandError::text(format!("ERR Invalid TCP {what} port specified: {}", text(word)))
+    let bad_port = |port_kind: &str, word: &Bytes| {
+        CommandError::text(format!("ERR Invalid TCP {port_kind} port specified: {}", text(word)))
     };
     let base = int(port).map_err(|_| bad_port("base", port))?;
     let bus = match call.argv.get(4) {
@@ -46,9 +46,9 @@ pub(super) fn meet(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     Ok(Reply::OK)
 }
 
-fn log_request(node: &Node, call: &mut Call<'_>, what: std::fmt::Arguments<'_>) {
+fn log_request(node: &Node, call: &mut Call<'_>, request: std::fmt::Arguments<'_>) {
     if node.profile.rules().logs_requests {
-        call.out.log.write(Notice, format_args!("{what} (user request from '')."));
+        call.out.log.write(Notice, format_args!("{request} (user request from '')."));
     }
 }
 

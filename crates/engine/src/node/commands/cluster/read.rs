@@ -96,16 +96,16 @@ pub(super) fn info(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
     line("cluster_current_epoch", &cluster.current_epoch());
     line("cluster_my_epoch", &cluster.shown_epoch(PeerIx::MYSELF));
     let counters = cluster.counters();
-    let ways = [("sent", false), ("received", true)];
-    for (way, received) in ways {
+    let directions = [("sent", false), ("received", true)];
+    for (direction, received) in directions {
         let count = |kind| if received { counters.received(kind) } else { counters.sent(kind) };
         for (kind, word) in MessageKind::ALL {
             if count(kind) != 0 {
-                line(&format!("cluster_stats_messages_{word}_{way}"), &count(kind));
+                line(&format!("cluster_stats_messages_{word}_{direction}"), &count(kind));
             }
         }
         let total = if received { counters.total_received() } else { counters.total_sent() };
-        line(&format!("cluster_stats_messages_{way}"), &total);
+        line(&format!("cluster_stats_messages_{direction}"), &total);
     }
     line("total_cluster_links_buffer_limit_exceeded", &cluster.links_over_limit());
     Ok(Reply::Verbatim(Bytes::from(crate::node::commands::info_versions::adapt(
@@ -147,23 +147,23 @@ fn number(number: u16) -> Reply {
 fn node_entry(node: &Node, ix: PeerIx) -> Reply {
     let peer = node.cluster.peer(ix);
     let kind = node.config.preferred_endpoint_type;
-    let shown = endpoint(&node.cluster, &node.config, ix);
+    let preferred = endpoint(&node.cluster, &node.config, ix);
     let host = match kind {
         EndpointType::UnknownEndpoint => Reply::Nil,
-        EndpointType::Ip | EndpointType::Hostname => Reply::bulk(shown.host),
+        EndpointType::Ip | EndpointType::Hostname => Reply::bulk(preferred.host),
     };
-    let mut more = Vec::new();
+    let mut other_addresses = Vec::new();
     if kind != EndpointType::Ip {
-        more.push((Reply::bulk("ip"), ip(peer)));
+        other_addresses.push((Reply::bulk("ip"), ip(peer)));
     }
     if let Some(name) = peer.hostname().filter(|_| kind != EndpointType::Hostname) {
-        more.push((Reply::bulk("hostname"), Reply::bulk(name.to_string())));
+        other_addresses.push((Reply::bulk("hostname"), Reply::bulk(name.to_string())));
     }
     Reply::Array(vec![
         host,
         number(peer.port()),
         Reply::bulk(peer.id().to_string()),
-        Reply::Map(more),
+        Reply::Map(other_addresses),
     ])
 }
 
@@ -177,8 +177,8 @@ pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     let mut shards: Vec<(NodeId, SlotSet, Vec<Reply>)> = Vec::new();
     for (ix, master) in cluster.peers().filter(|(_, peer)| peer.is_master()) {
         let id = cluster.shard(ix);
-        let same = rules.shard_ids.then(|| shards.iter().position(|shard| shard.0 == id)).flatten();
-        let at = same.unwrap_or_else(|| {
+        let existing_ix = rules.shard_ids.then(|| shards.iter().position(|shard| shard.0 == id)).flatten();
+        let at = existing_ix.unwrap_or_else(|| {
             shards.push((id, SlotSet::EMPTY, Vec::new()));
             shards.len() - 1
         });
@@ -216,13 +216,13 @@ fn shard_node_entry(node: &Node, ix: PeerIx) -> Reply {
         "online"
     };
     let role = if peer.is_replica() { "replica" } else { "master" };
-    let shown = endpoint(&node.cluster, &node.config, ix);
+    let preferred = endpoint(&node.cluster, &node.config, ix);
     let mut rows = vec![("id", Reply::bulk(peer.id().to_string()))];
     // A node without an address has no port either.
     if peer.port() != 0 {
         rows.push(("port", number(peer.port())));
     }
-    rows.extend([("ip", ip(peer)), ("endpoint", Reply::bulk(shown.host))]);
+    rows.extend([("ip", ip(peer)), ("endpoint", Reply::bulk(preferred.host))]);
     if let Some(name) = &peer.hostname() {
         rows.push(("hostname", Reply::bulk(name.to_string())));
     }

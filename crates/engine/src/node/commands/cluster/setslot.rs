@@ -125,13 +125,13 @@ impl Node {
         argv: &Argv,
         out: &mut Outbox,
     ) -> Reply {
-        apply(self, argv, now, out).unwrap_or_else(|refused| Reply::error(refused.to_string()))
+        apply(self, argv, now, out).unwrap_or_else(|failure| Reply::error(failure.to_string()))
     }
 
     /// Executes, on a replica, a `SETSLOT` that its master has already validated.
     pub(in crate::node) fn follow_setslot(&mut self, now: Time, argv: &Argv, out: &mut Outbox) {
-        let other = argv.get(4).and_then(|id| find(self, id));
-        let change = match (lower(&argv[3]).as_str(), other) {
+        let named_peer = argv.get(4).and_then(|id| find(self, id));
+        let change = match (lower(&argv[3]).as_str(), named_peer) {
             _ if !self.profile.rules().replicated_setslot => return,
             ("stable", _) => Change::Stable,
             ("migrating", Some(to)) => Change::Migrating(to),
@@ -160,8 +160,8 @@ fn must_be_master(node: &Node, ix: PeerIx) -> Result<PeerIx, CommandError> {
 
 fn new_owner(node: &Node, slot: Slot, id: &[u8]) -> Result<PeerIx, CommandError> {
     let to = must_be_master(node, require_node(node, id)?)?;
-    let mine = node.cluster.owner(slot) == Some(PeerIx::MYSELF);
-    if mine && to != PeerIx::MYSELF && node.keyspace.has_keys_in(slot) {
+    let is_mine = node.cluster.owner(slot) == Some(PeerIx::MYSELF);
+    if is_mine && to != PeerIx::MYSELF && node.keyspace.has_keys_in(slot) {
         return Err(CommandError::text(format!(
             "ERR Can't assign hashslot {slot} to a different node while I still hold keys for this \
              hash slot."

@@ -20,13 +20,13 @@ enum SlotAction {
 fn collect_slots(
     node: &Node,
     ranges: &[(Slot, Slot)],
-    way: SlotAction,
+    action: SlotAction,
 ) -> Result<SlotSet, CommandError> {
     let mut set = SlotSet::EMPTY;
     for &(first, last) in ranges {
         for slot in (first.number()..=last.number()).filter_map(Slot::new) {
             let owned = node.cluster.owner(slot).is_some();
-            let problem = match way {
+            let problem = match action {
                 SlotAction::Add if owned => Some("is already busy"),
                 SlotAction::Delete if !owned => Some("is already unassigned"),
                 SlotAction::Add | SlotAction::Delete if !set.insert(slot) => {
@@ -42,6 +42,7 @@ fn collect_slots(
     Ok(set)
 }
 
+/// Parses slot numbers into ranges of one slot each.
 fn single(words: &[Bytes]) -> Result<Vec<(Slot, Slot)>, CommandError> {
     words.iter().map(|word| slot(word).map(|slot| (slot, slot))).collect()
 }

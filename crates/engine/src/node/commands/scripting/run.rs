@@ -47,6 +47,7 @@ impl Value {
         }
     }
 
+    /// The value as an argument of `redis.call`. `None` unless it is a string or an integer.
     fn into_word(self) -> Option<Bytes> {
         match self {
             Value::Reply(Reply::Bulk(word)) => Some(word),
@@ -249,15 +250,15 @@ impl Run<'_, '_> {
 
 /// Converts a reply to the types that Lua has: no maps, no sets and only one kind of null.
 fn to_lua_value(reply: Reply) -> Reply {
-    let all = |parts: Vec<Reply>| Reply::Array(parts.into_iter().map(to_lua_value).collect());
+    let to_array = |parts: Vec<Reply>| Reply::Array(parts.into_iter().map(to_lua_value).collect());
     match reply {
         Reply::NilArray => Reply::Nil,
         Reply::Double(text) | Reply::Verbatim(text) => Reply::Bulk(text),
-        Reply::Array(parts) | Reply::Set(parts) | Reply::Push(parts) => all(parts),
-        Reply::Map(pairs) => all(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect()),
+        Reply::Array(parts) | Reply::Set(parts) | Reply::Push(parts) => to_array(parts),
+        Reply::Map(pairs) => to_array(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect()),
         Reply::ByProtocol(forms) => {
-            let [old, _] = *forms;
-            to_lua_value(old)
+            let [resp2, _] = *forms;
+            to_lua_value(resp2)
         }
         Reply::WithProtocol(_, reply) => to_lua_value(*reply),
         Reply::Simple(_) | Reply::Error(_) | Reply::Int(_) | Reply::Bulk(_) | Reply::Nil => reply,

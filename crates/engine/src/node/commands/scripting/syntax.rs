@@ -150,9 +150,9 @@ impl<'a> Parser<'a> {
         &mut self,
         operator: Operator,
         left: Expression,
-        right: fn(&mut Self) -> Option<Expression>,
+        parse_right: fn(&mut Self) -> Option<Expression>,
     ) -> Option<Expression> {
-        Some(Expression::Binary(operator, Box::new([left, self.nested(right)?])))
+        Some(Expression::Binary(operator, Box::new([left, self.nested(parse_right)?])))
     }
 
     fn operand(&mut self) -> Option<Expression> {
@@ -234,6 +234,7 @@ impl<'a> Parser<'a> {
         Some(text.into())
     }
 
+    /// Runs a parsing step one level deeper. `None` beyond `MAX_DEPTH`.
     fn nested<T>(&mut self, read: fn(&mut Self) -> Option<T>) -> Option<T> {
         self.depth += 1;
         let found = if self.depth <= MAX_DEPTH { read(self) } else { None };

@@ -41,6 +41,7 @@ pub fn is_adding_keys(world: &World) -> bool {
 }
 
 impl World {
+    /// Starts a client that writes a key set. `None` if the set is invalid or would exceed the size limits.
     #[inline(never)]
     pub(in crate::sim) fn add_keys(
         &mut self,
@@ -91,9 +92,9 @@ impl World {
     /// Records the calls that have ended, and ends the client after its last.
     pub(super) fn end_pipelined_calls(&mut self, client: ClientId, log: &mut dyn Log) {
         let Some(process) = self.key_process_mut(client) else { return };
-        for (call, end) in process.take_ended() {
+        for (call, result) in process.take_ended() {
             let Some(application) = self.application_mut(client) else { return };
-            let (outcome, node) = match &end {
+            let (outcome, node) = match &result {
                 Ok((address, _)) => {
                     (Outcome::Acknowledged, application.nodes.get(address).copied())
                 }
@@ -144,8 +145,8 @@ impl World {
                 .iter()
                 .any(|it| 0 < it.slot_summaries().value(slot).keys && it.get(key).is_some())
         };
-        let new = keys.iter().filter(|key| !exists(key));
-        new.fold((count, bytes), |(count, bytes), key| (count + 1, bytes + key.len() as u64))
+        let new_keys = keys.iter().filter(|key| !exists(key));
+        new_keys.fold((count, bytes), |(count, bytes), key| (count + 1, bytes + key.len() as u64))
     }
 
     fn running_progress(&self) -> impl DoubleEndedIterator<Item = &AddProgress> {

@@ -173,10 +173,10 @@ impl World {
         if !generator.take_check() {
             return;
         }
-        let is_used = generator.is_sample_used();
+        let is_used_up = generator.is_sample_used();
         let count = self.nodes().map(|(_, node)| node.keyspace().len()).sum();
         let Some(traffic) = &mut self.clients.traffic else { return };
-        if traffic.key_count.replace(count) != Some(count) || is_used {
+        if traffic.key_count.replace(count) != Some(count) || is_used_up {
             traffic.samples += 1;
             let Some(traffic) = &self.clients.traffic else { return };
             let (hot_key, sample) = self.sample_keys(traffic);

@@ -31,7 +31,7 @@ impl ProgramKind {
     fn cli(&self) -> Option<&Process> {
         match self {
             ProgramKind::RedisCli(process) => Some(process),
-            ProgramKind::Shell(commands) => commands.cli(),
+            ProgramKind::Shell(script) => script.cli(),
             ProgramKind::Workload(_) => None,
         }
     }
@@ -86,17 +86,17 @@ impl ClientProgram {
 
 impl World {
     /// Updates the history after a program has run until its next request or its exit.
-    pub(super) fn record_step(&mut self, client: ClientId, then: &StepOutcome) {
+    pub(super) fn record_step(&mut self, client: ClientId, outcome: &StepOutcome) {
         let Some(ClientProgram { run, operations, links, .. }) = self.program_mut(client) else {
             return;
         };
-        let request = if let StepOutcome::Request(request) = then { Some(request) } else { None };
+        let request = if let StepOutcome::Request(request) = outcome { Some(request) } else { None };
         let (sender, command) = ((client, run.client_kind()), request.and_then(|_| run.command()));
         let ended = operations.current.take_if(|(_, current)| {
-            let goes_on = |(argv, is_retry): &(Argv, bool)| {
+            let continues = |(argv, is_retry): &(Argv, bool)| {
                 argv == current && (*is_retry || !operations.was_sent)
             };
-            !command.as_ref().is_some_and(goes_on)
+            !command.as_ref().is_some_and(continues)
         });
         let mut current = operations.current.as_ref().map(|(id, _)| *id);
         let call = match request {
@@ -120,13 +120,13 @@ impl World {
         let Some((link, argv)) = call else { return };
         let current = current.filter(|_| command.is_some_and(|(command, _)| command == *argv));
         let Some(program) = self.program_mut(client) else { return };
-        let is_called = program.run.call_command().is_some_and(|words| {
+        let is_call_command = program.run.call_command().is_some_and(|words| {
             words.iter().map(String::as_bytes).eq(argv.iter().map(|it| &it[..]))
         });
         // Most `--cluster` commands are skipped, because one reshard would push everything else out of the history.
         let is_recorded =
-            sender.1 != ClientKind::ClusterManager || is_called || is_data_command(argv);
-        let is_auxiliary = !is_called || self.procedure().is_none();
+            sender.1 != ClientKind::ClusterManager || is_call_command || is_data_command(argv);
+        let is_auxiliary = !is_call_command || self.procedure().is_none();
         let operation = match current {
             None if is_recorded => self.begin_operation(sender, argv.clone(), is_auxiliary),
             _ => current,

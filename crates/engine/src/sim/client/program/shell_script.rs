@@ -47,7 +47,7 @@ pub(super) struct ContainerScript {
 struct Cli {
     process: Process,
     input: Bytes,
-    /// Whether its standard output and its standard error are shown. Otherwise they are captured in `kept`.
+    /// Whether its standard output and its standard error are shown. Otherwise they are kept in `captured`.
     shown: [bool; 2],
     captured: [String; 2],
 }
@@ -81,7 +81,7 @@ impl ContainerScript {
                 None => self.advance(now, output),
             };
         }
-        let said = match answer {
+        let result = match answer {
             CliAnswer::Resolved(address) => SyscallResult::Resolved(address),
             // A host that refuses the connection is reachable.
             CliAnswer::NotConnected(why)
@@ -99,7 +99,7 @@ impl ContainerScript {
             };
         }
         self.pending_syscall = None;
-        self.run.answer(said);
+        self.run.answer(result);
         self.advance(now, Vec::new())
     }
 
@@ -108,12 +108,12 @@ impl ContainerScript {
         loop {
             let pause = self.run.resume();
             output.extend(self.run.take_printed());
-            let ask = match pause {
-                Pause::Syscall(ask) => ask,
+            let syscall = match pause {
+                Pause::Syscall(syscall) => syscall,
                 Pause::Ended(code) => return CliStep { output, outcome: StepOutcome::Exit(code) },
                 Pause::LimitExceeded => return CliStep { output, outcome: StepOutcome::Exit(1) },
             };
-            let request = match &ask {
+            let request = match &syscall {
                 Syscall::Cli { argv, input, password, to_terminal: shown } => {
                     let process = Process::of_version(
                         self.profile,
@@ -153,7 +153,7 @@ impl ContainerScript {
                     port: i32::from(*port),
                 },
             };
-            self.pending_syscall = Some(ask);
+            self.pending_syscall = Some(syscall);
             return CliStep { output, outcome: StepOutcome::Request(request) };
         }
     }
@@ -169,11 +169,11 @@ impl ContainerScript {
         loop {
             let cli = self.cli.as_mut()?;
             for output in step.output {
-                let at = usize::from(output.stream == OutputStream::Stderr);
-                if cli.shown[at] {
+                let stream_ix = usize::from(output.stream == OutputStream::Stderr);
+                if cli.shown[stream_ix] {
                     printed.push(output)
                 } else {
-                    cli.captured[at] += &String::from_utf8_lossy(&output.bytes)
+                    cli.captured[stream_ix] += &String::from_utf8_lossy(&output.bytes)
                 }
             }
             let answer = match step.outcome {
@@ -223,7 +223,7 @@ impl World {
     /// The arguments of a `redis-cli` run at `at`, with the password from that container's `REDISCLI_AUTH`.
     pub(super) fn cli_args_at(&self, at: Place, argv: &[String]) -> Vec<String> {
         let Place::Container(ix) = at else { return argv.to_vec() };
-        let password = self.spec.container(ix).and_then(|own| own.variables.get("REDISCLI_AUTH"));
+        let password = self.spec.container(ix).and_then(|container| container.variables.get("REDISCLI_AUTH"));
         with_password(argv, password.map(String::as_str))
     }
 
@@ -234,21 +234,21 @@ impl World {
         argv: &[String],
         stdin: Option<&str>,
     ) -> StartCommand {
-        let beside = self.spec.containers.iter().filter(|own| own.parent == Some(ix));
-        let own = self.spec.containers[usize::from(ix.0)].clone();
-        let start = std::iter::once(&own).chain(beside).find_map(|own| match &own.program {
+        let children = self.spec.containers.iter().filter(|container| container.parent == Some(ix));
+        let container = self.spec.containers[usize::from(ix.0)].clone();
+        let start = std::iter::once(&container).chain(children).find_map(|container| match &container.program {
             Program::Shell(start) => Some((**start).clone()),
             _ => None,
         });
         let mut start = start.unwrap_or_else(|| StartCommand {
             folder: "/data".into(),
-            variables: own.variables,
+            variables: container.variables,
             ..StartCommand::default()
         });
-        let namespace = self.spec.namespaces.get(usize::from(own.namespace.0));
+        let namespace = self.spec.namespaces.get(usize::from(container.namespace.0));
         let addresses = namespace.iter().flat_map(|space| &space.addresses);
         start.addresses = addresses.map(|(_, ip)| ip.to_string()).collect();
-        start.hostname = own.name;
+        start.hostname = container.name;
         start.variables.retain(|name, _| !slotlab_client_tools::compose::gaps::is_hidden(name));
         (start.argv, start.input) = (argv.to_vec(), stdin.unwrap_or_default().to_owned());
         if let Some(conf) = self.node(ix).and_then(|node| node.disk().nodes_conf) {
@@ -260,7 +260,7 @@ impl World {
 
 /// Adds the `REDISCLI_AUTH` password to the arguments, without the warning that a password on the command line causes.
 pub(super) fn with_password(argv: &[String], password: Option<&str>) -> Vec<String> {
-    let own = argv.iter().any(|word| word == "-a" || word == "--pass");
-    let given = password.filter(|_| !own).map(|text| ["--no-auth-warning", "-a", text]);
-    given.into_iter().flatten().map(str::to_owned).chain(argv.iter().cloned()).collect()
+    let has_password = argv.iter().any(|word| word == "-a" || word == "--pass");
+    let auth_args = password.filter(|_| !has_password).map(|text| ["--no-auth-warning", "-a", text]);
+    auth_args.into_iter().flatten().map(str::to_owned).chain(argv.iter().cloned()).collect()
 }

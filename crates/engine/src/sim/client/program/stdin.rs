@@ -13,9 +13,10 @@ impl ClientProgram {
     }
     /// Whether the server has closed the connection while the program waits for input, so that it has not noticed yet.
     pub(in crate::sim) fn is_disconnected(&self) -> bool {
-        let waits = matches!(self.pending_request, Some(Request::ReadLine { .. }));
-        waits && self.links.values().any(|link| !link.open)
+        let waits_for_input = matches!(self.pending_request, Some(Request::ReadLine { .. }));
+        waits_for_input && self.links.values().any(|link| !link.open)
     }
+    /// `None` if no whole line is available yet. `Line(None)` is the end of the input.
     pub(super) fn read_line(&mut self) -> Option<CliAnswer> {
         let end = self.stdin.iter().position(|&b| b == b'\n');
         match (end, self.stdin_ended) {
@@ -33,19 +34,20 @@ impl ClientProgram {
         }
     }
 
-    pub(super) fn read_bytes(&mut self, most: usize) -> Option<CliAnswer> {
+    /// `None` if no input is available yet. `Line(None)` is the end of the input.
+    pub(super) fn read_bytes(&mut self, max_bytes: usize) -> Option<CliAnswer> {
         match (self.stdin.is_empty(), self.stdin_ended) {
             (true, false) => None,
             (true, true) => {
                 self.has_read_eof = true;
                 Some(CliAnswer::Line(None))
             }
-            (false, piped) => {
+            (false, is_piped) => {
                 // A terminal hands over a line at a time.
-                let line = self.stdin.iter().position(|&b| b == b'\n').filter(|_| !piped);
-                let most = most.min(line.map_or(self.stdin.len(), |end| end + 1));
-                let some: Vec<u8> = self.stdin.drain(..most).collect();
-                Some(CliAnswer::Line(Some(some.into())))
+                let line_end = self.stdin.iter().position(|&b| b == b'\n').filter(|_| !is_piped);
+                let max_bytes = max_bytes.min(line_end.map_or(self.stdin.len(), |end| end + 1));
+                let chunk: Vec<u8> = self.stdin.drain(..max_bytes).collect();
+                Some(CliAnswer::Line(Some(chunk.into())))
             }
         }
     }

@@ -163,7 +163,7 @@ impl Invocation {
                 };
                 let entry = table
                     .split(' ')
-                    .find(|entry| entry.trim_end_matches('=').split(',').any(|own| own == name));
+                    .find(|entry| entry.trim_end_matches('=').split(',').any(|alias| alias == name));
                 let entry = entry.filter(|_| !name.is_empty());
                 let entry = entry.ok_or_else(|| {
                     Failure::NotSimulated(format!("{} {word}", self.title().trim_end()))

@@ -27,8 +27,8 @@ pub(super) fn is_limit(code: DiagnosticCode) -> bool {
 
 impl World {
     /// Ends a procedure that has added something to its project that is not simulated.
-    pub(super) fn check_new_diagnostics(&mut self, client: ClientId, reading: &LoadedProject) {
-        if let Some(limit) = self.new_limit(client, reading) {
+    pub(super) fn check_new_diagnostics(&mut self, client: ClientId, project: &LoadedProject) {
+        if let Some(limit) = self.new_limit(client, project) {
             self.note_unsupported(client, &limit);
         }
     }
@@ -37,14 +37,14 @@ impl World {
     pub(in crate::sim::terminal) fn new_limit(
         &self,
         client: ClientId,
-        reading: &LoadedProject,
+        project: &LoadedProject,
     ) -> Option<String> {
         let baseline = self.procedure_of(client)?.baseline.as_ref();
         let is_new_limit = |diagnostic: &&Diagnostic| {
             (is_limit(diagnostic.code) || diagnostic.code == DiagnosticCode::DirectiveNotSimulated)
                 && baseline.is_none_or(|it| !it.has_diagnostic(diagnostic))
         };
-        let Diagnostic { at, args, .. } = reading.diagnostics.iter().find(is_new_limit)?;
+        let Diagnostic { at, args, .. } = project.diagnostics.iter().find(is_new_limit)?;
         let place = format!("{}:{}", at.file, at.line);
         // The directive's arguments may hold a password.
         let name = args.iter().find(|it| it.0 == "line").and_then(|it| it.1.split(' ').next());
@@ -59,12 +59,12 @@ impl World {
         client: ClientId,
         call: &Invocation,
         (caller, files): (&Caller, Files),
-        reading: &LoadedProject,
+        project: &LoadedProject,
         chosen: &[ContainerIx],
     ) -> Vec<ContainerIx> {
-        self.check_new_diagnostics(client, reading);
+        self.check_new_diagnostics(client, project);
         let mut redefined = Vec::new();
-        let Some(spec) = self.procedure_of(client).and(reading.spec.as_ref()) else {
+        let Some(spec) = self.procedure_of(client).and(project.spec.as_ref()) else {
             return redefined;
         };
         let new = ProjectSource::new(caller.clone(), files);

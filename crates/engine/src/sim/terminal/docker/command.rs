@@ -130,12 +130,12 @@ impl Invocation {
     pub fn table(&self, spec: &Spec, scope: &[ContainerIx]) -> Result<ContainerTable, Failure> {
         let mut fields: Vec<&str> = columns(self.tool).iter().map(|(field, _)| *field).collect();
         fields.extend(["ID", "State", "Networks"]);
-        let asked = if self.has("services") { Some("{{.Service}}") } else { self.value("format") };
+        let format_text = if self.has("services") { Some("{{.Service}}") } else { self.value("format") };
         let read = |text| {
             Template::read(text, &fields)
                 .ok_or_else(|| self.unsupported(&format!("--format {text}")))
         };
-        let format = asked.filter(|format| *format != "table").map(read).transpose()?;
+        let format = format_text.filter(|format| *format != "table").map(read).transpose()?;
         let containers = self.services(spec, scope)?;
         Ok(ContainerTable {
             tool: self.tool,
@@ -206,6 +206,7 @@ impl Invocation {
     }
 }
 
+/// The containers in `scope` of the named services; all of `scope` if `names` is empty.
 fn of_services(
     names: &[String],
     spec: &Spec,
@@ -223,11 +224,11 @@ fn of_services(
 }
 
 /// The default columns of `ps`: each one's template field name and heading.
-pub(super) fn columns(by: DockerTool) -> [(&'static str, &'static str); 7] {
+pub(super) fn columns(tool: DockerTool) -> [(&'static str, &'static str); 7] {
     let [image, command] = [("Image", "IMAGE"), ("Command", "COMMAND")];
     let [created, status] = [("RunningFor", "CREATED"), ("Status", "STATUS")];
     let ports = ("Ports", "PORTS");
-    match by {
+    match tool {
         DockerTool::Docker => {
             [("ID", "CONTAINER ID"), image, command, created, status, ports, ("Names", "NAMES")]
         }

@@ -49,15 +49,16 @@ impl World {
 
     /// The networks and IP addresses of a container. Empty unless it owns its network namespace.
     pub(super) fn attachments(&self, ix: ContainerIx) -> Vec<(&Network, Ipv4Addr)> {
-        let own = self.spec.namespaces.iter().filter(|own| own.owner == Some(ix));
-        let addresses = own.flat_map(|own| &own.addresses).filter(|_| !self.is_disconnected(ix));
+        let owned = self.spec.namespaces.iter().filter(|owned| owned.owner == Some(ix));
+        let addresses = owned.flat_map(|owned| &owned.addresses).filter(|_| !self.is_disconnected(ix));
         addresses.map(|(net, ip)| (&self.spec.networks[usize::from(net.0)], *ip)).collect()
     }
 
+    /// The ports that a container publishes while it is up, ordered by container port.
     fn published(&self, ix: ContainerIx) -> Vec<Publish> {
-        let own = self.spec.namespaces.iter().filter(|own| own.owner == Some(ix) && self.is_up(ix));
-        let mut all: Vec<Publish> = own.flat_map(|own| own.published.clone()).collect();
-        all.arrange_by(|own| own.container_port);
+        let owned = self.spec.namespaces.iter().filter(|owned| owned.owner == Some(ix) && self.is_up(ix));
+        let mut all: Vec<Publish> = owned.flat_map(|owned| owned.published.clone()).collect();
+        all.arrange_by(|owned| owned.container_port);
         all
     }
 
@@ -67,12 +68,12 @@ impl World {
         scope: &[ContainerIx],
     ) -> Result<Outcome, Failure> {
         let wanted = call.names.get(1).map(|port| port.trim_end_matches("/tcp"));
-        let line = |own: &Publish| match wanted {
+        let line = |publish: &Publish| match wanted {
             None => {
-                Some(format!("{}/tcp -> {}:{}\n", own.container_port, own.host_ip, own.host_port))
+                Some(format!("{}/tcp -> {}:{}\n", publish.container_port, publish.host_ip, publish.host_port))
             }
-            Some(port) => (own.container_port.to_string() == port)
-                .then(|| format!("{}:{}\n", own.host_ip, own.host_port)),
+            Some(port) => (publish.container_port.to_string() == port)
+                .then(|| format!("{}:{}\n", publish.host_ip, publish.host_port)),
         };
         let out: String = self
             .published(call.first_container(&self.spec, scope)?)
@@ -166,7 +167,7 @@ impl World {
             let (_, ip) = self
                 .attachments(ix)
                 .into_iter()
-                .find(|(own, _)| own.name == network.name && self.runtime(ix).is_up())?;
+                .find(|(attached, _)| attached.name == network.name && self.runtime(ix).is_up())?;
             let address = format!("{ip}/{}", network.prefix).into();
             let fields = vec![
                 ("Name", cell(self, ix, "Name").into()),

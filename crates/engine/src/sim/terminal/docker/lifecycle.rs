@@ -105,20 +105,20 @@ fn project_resources(world: &World, command: &LifecycleCommand) -> (Vec<String>,
     let networks = || {
         spec.networks
             .iter()
-            .filter(|own| world.is_project_network(own))
-            .map(|own| format!("Network {}", own.name))
+            .filter(|it| world.is_project_network(it))
+            .map(|it| format!("Network {}", it.name))
             .collect()
     };
-    let none_is_there =
+    let all_absent =
         || world.container_ixs().all(|ix| world.state(ix) == ContainerState::Absent);
     match command.verb {
-        Verb::Up if none_is_there() => (networks(), Vec::new()),
+        Verb::Up if all_absent() => (networks(), Vec::new()),
         Verb::Down(volumes) if command.is_whole_project => {
-            let named = spec.containers.iter().filter_map(|own| own.volume());
-            let named: BTreeSet<&str> = named.filter(|_| volumes).collect();
+            let volume_names = spec.containers.iter().filter_map(|it| it.volume());
+            let volume_names: BTreeSet<&str> = volume_names.filter(|_| volumes).collect();
             let project = &spec.project;
-            let named = named.into_iter().map(|name| format!("Volume {project}_{name}"));
-            (Vec::new(), named.chain(networks()).collect())
+            let volume_names = volume_names.into_iter().map(|name| format!("Volume {project}_{name}"));
+            (Vec::new(), volume_names.chain(networks()).collect())
         }
         _ => (Vec::new(), Vec::new()),
     }
@@ -133,7 +133,7 @@ fn plan_step(
 ) -> Result<(LifecycleStep, Option<Action>), Option<String>> {
     use ContainerState as S;
     let state = world.state(ix);
-    let up = !matches!(state, S::Absent | S::Created | S::Exited(_));
+    let is_up = !matches!(state, S::Absent | S::Created | S::Exited(_));
     let step = |active_status, done_status, completion| LifecycleStep {
         ix,
         active_status,
@@ -149,15 +149,15 @@ fn plan_step(
         DockerTool::Compose => Err(None),
     };
     let exists = state != S::Absent;
-    match (command.verb, up) {
+    match (command.verb, is_up) {
         (Verb::Down(volumes), _) if exists => {
             let action = Action::Remove { node: ix, volumes };
-            let active_status = if up { "Stopping" } else { "Removing" };
+            let active_status = if is_up { "Stopping" } else { "Removing" };
             Ok((step(active_status, "Removed", StepCompletion::Removed), Some(action)))
         }
         (Verb::Down(_), _) => Err(None),
         (Verb::Up, false) => start(),
-        // A removed container can only be created again with `up`.
+        // A removed container can only be created again with `is_up`.
         _ if !exists => refuse(no_such_container(world, ix)),
         (Verb::Up, true) => already("Running"),
         (Verb::Start, true) => match command.tool {
@@ -176,7 +176,7 @@ fn plan_step(
             Ok((step("Killing", "Killed", StepCompletion::Ended), Some(Action::Kill(ix))))
         }
         (Verb::Kill, false) => {
-            let name = world.spec().container(ix).map(|own| own.name.as_str()).unwrap_or_default();
+            let name = world.spec().container(ix).map(|it| it.name.as_str()).unwrap_or_default();
             refuse(format!("Cannot kill container: {name}: Container {id} is not running"))
         }
         (Verb::Pause, _) if state == S::Paused => {
@@ -194,6 +194,6 @@ fn plan_step(
 }
 
 fn no_such_container(world: &World, ix: ContainerIx) -> String {
-    let name = world.spec().container(ix).map(|own| own.name.as_str()).unwrap_or_default();
+    let name = world.spec().container(ix).map(|it| it.name.as_str()).unwrap_or_default();
     format!("No such container: {name}")
 }

@@ -14,25 +14,25 @@ impl World {
     /// Merges the containers' logs in time order. `select` filters each container's lines first.
     pub(super) fn merged_logs(
         &self,
-        of: &[ContainerIx],
-        is_named: bool,
+        containers: &[ContainerIx],
+        has_prefix: bool,
         select: impl Fn(&mut Vec<(Time, String)>),
     ) -> String {
         let name = |ix: ContainerIx| self.spec.containers[usize::from(ix.0)].name.as_str();
-        let width = of.iter().map(|ix| name(*ix).len()).max().unwrap_or(0);
-        let mut all = Vec::new();
-        for &ix in of {
+        let width = containers.iter().map(|ix| name(*ix).len()).max().unwrap_or(0);
+        let mut merged = Vec::new();
+        for &ix in containers {
             let mut lines = self.runtime(ix).record.lines();
             select(&mut lines);
             for (at, line) in lines {
-                all.push((
+                merged.push((
                     at,
-                    if is_named { print::log_line(name(ix), width, &line) } else { line },
+                    if has_prefix { print::log_line(name(ix), width, &line) } else { line },
                 ));
             }
         }
-        all.arrange_by(|(at, _)| *at);
-        all.into_iter().map(|(_, line)| line + "\n").collect()
+        merged.arrange_by(|(at, _)| *at);
+        merged.into_iter().map(|(_, line)| line + "\n").collect()
     }
 
     pub(super) fn docker_logs(
@@ -48,8 +48,8 @@ impl World {
         let tail = logs.tail.unwrap_or(usize::MAX);
         let mut records = logs.containers.iter().map(|ix| &self.runtime(*ix).record);
         let is_truncated = records.any(|it| it.is_truncated && it.lines().len() <= tail);
-        let is_named = call.tool == DockerTool::Compose && !call.has("no-log-prefix");
-        let stdout = self.merged_logs(&logs.containers, is_named, |lines| {
+        let has_prefix = call.tool == DockerTool::Compose && !call.has("no-log-prefix");
+        let stdout = self.merged_logs(&logs.containers, has_prefix, |lines| {
             lines.drain(..lines.len().saturating_sub(tail));
             for (at, line) in lines.iter_mut().filter(|_| call.has("timestamps")) {
                 let time = print::timestamped_log_line(*at, 0, "").trim_end().replace(' ', "T");

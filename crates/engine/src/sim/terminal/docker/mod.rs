@@ -48,7 +48,7 @@ pub fn container(spec: &Spec, name: &str) -> Option<ContainerIx> {
     let all = || (0..).map(ContainerIx).zip(&spec.containers);
     let by_id =
         || all().find(|(ix, _)| 3 <= name.len() && container_id(spec, *ix).starts_with(name));
-    all().find(|(_, own)| own.name == name).or_else(by_id).map(|(ix, _)| ix)
+    all().find(|(_, it)| it.name == name).or_else(by_id).map(|(ix, _)| ix)
 }
 
 /// The daemon's error message for an unknown container name.
@@ -59,7 +59,7 @@ pub fn unknown_name_error(name: &str) -> String {
 /// The containers that Docker knows: not the programs inside of them, nor the host's own processes.
 pub fn containers(spec: &Spec) -> Vec<ContainerIx> {
     let all = (0..).map(ContainerIx).zip(&spec.containers);
-    all.filter(|(_, own)| own.parent.is_none() && !own.name.contains(':'))
+    all.filter(|(_, it)| it.parent.is_none() && !it.name.contains(':'))
         .map(|(ix, _)| ix)
         .collect()
 }
@@ -72,10 +72,10 @@ impl World {
 
     /// Whether every container belongs to the project in the shell's working directory.
     pub fn has_one_project(&self) -> bool {
-        let is_own = |origin: &std::sync::Arc<super::Origin>| {
+        let is_in_project = |origin: &std::sync::Arc<super::Origin>| {
             origin.project.as_ref() == Some(&self.spec.project)
         };
-        self.terminal.origins.values().all(is_own)
+        self.terminal.origins.values().all(is_in_project)
     }
 
     pub(super) fn run_docker(
@@ -230,14 +230,14 @@ impl World {
 
 /// Describes the program that `exec` or `run` starts in a container.
 fn spawn(call: &Invocation, cx: &Context, ix: ContainerIx, argv: Vec<String>) -> Spawn {
-    let (reads, tty) = match call.tool {
+    let (reads_stdin, tty) = match call.tool {
         DockerTool::Docker => (call.has("interactive"), call.has("tty")),
         DockerTool::Compose => (true, !call.has("no-TTY") && cx.call.to_terminal[0]),
     };
     Spawn {
         at: Place::Container(ix),
         argv,
-        input: if reads { cx.call.input.clone() } else { Some(String::new()) },
+        input: if reads_stdin { cx.call.input.clone() } else { Some(String::new()) },
         tty: tty && cx.tty,
         variables: call.variables(&cx.call.variables).into_iter().gather(),
         folder: call.value("workdir").map(str::to_owned),

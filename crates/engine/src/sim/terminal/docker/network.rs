@@ -28,8 +28,8 @@ fn daemon_failure(why: &str) -> Failure {
 
 /// The first and the last address of a subnet.
 fn range(subnet: Ipv4Addr, prefix: u8) -> (u32, u32) {
-    let hosts = u32::MAX.checked_shr(prefix.into()).unwrap_or(0);
-    (subnet.to_bits() & !hosts, subnet.to_bits() | hosts)
+    let host_mask = u32::MAX.checked_shr(prefix.into()).unwrap_or(0);
+    (subnet.to_bits() & !host_mask, subnet.to_bits() | host_mask)
 }
 
 impl World {
@@ -41,14 +41,14 @@ impl World {
     /// The containers that exist and have an address in a network.
     fn members(&self, network: &Network) -> Vec<ContainerIx> {
         let is_member = |ix: &ContainerIx| {
-            let mut own = self
+            let mut owned = self
                 .spec
                 .namespaces
                 .iter()
-                .filter(|own| own.owner == Some(*ix))
-                .flat_map(|own| &own.addresses);
+                .filter(|owned| owned.owner == Some(*ix))
+                .flat_map(|owned| &owned.addresses);
             self.state(*ix) != ContainerState::Absent
-                && own.any(|(net, _)| self.spec.networks[usize::from(net.0)].name == network.name)
+                && owned.any(|(net, _)| self.spec.networks[usize::from(net.0)].name == network.name)
         };
         containers(&self.spec).into_iter().filter(is_member).collect()
     }
@@ -58,15 +58,15 @@ impl World {
         self.spec
             .networks
             .iter()
-            .filter(|own| !self.is_project_network(own) || !self.members(own).is_empty())
+            .filter(|network| !self.is_project_network(network) || !self.members(network).is_empty())
     }
 
     /// Returns Compose's error if it must create a network whose subnet overlaps an existing one.
     pub(super) fn check_subnets(&self, new: &Spec) -> Result<(), Failure> {
         let is_taken = |new: &&Network| {
             let (first, last) = range(new.subnet, new.prefix);
-            let overlaps = |own: &Network| {
-                let (start, end) = range(own.subnet, own.prefix);
+            let overlaps = |existing: &Network| {
+                let (start, end) = range(existing.subnet, existing.prefix);
                 first <= end && start <= last
             };
             self.find_network(&new.name).is_none() && self.networks().any(overlaps)
@@ -81,8 +81,8 @@ impl World {
     }
 
     pub(super) fn find_network(&self, name: &str) -> Option<&Network> {
-        self.networks().find(|own| {
-            own.name == name || 4 <= name.len() && long_id("network", &own.name).starts_with(name)
+        self.networks().find(|network| {
+            network.name == name || 4 <= name.len() && long_id("network", &network.name).starts_with(name)
         })
     }
 
@@ -91,7 +91,7 @@ impl World {
     fn disconnection(&self, ix: ContainerIx) -> Rule {
         let side: Vec<ContainerIx> = self
             .container_ixs()
-            .filter(|own| *own == ix || self.namespace_owner(*own) == Some(ix))
+            .filter(|other| *other == ix || self.namespace_owner(*other) == Some(ix))
             .collect();
         Rule {
             from: PlaceSet::of(side.clone()),
@@ -120,8 +120,8 @@ impl World {
                     .find_network(network)
                     .ok_or_else(|| daemon_failure(&format!("network {network} not found")))?;
                 let ix = self.find_existing(name)?;
-                let networks = self.networks().filter(|own| self.members(own).contains(&ix));
-                let is_only_one = networks.map(|own| &own.name).eq([&network.name]);
+                let networks = self.networks().filter(|it| self.members(it).contains(&ix));
+                let is_only_network = networks.map(|it| &it.name).eq([&network.name]);
                 let action = match (call.verb, self.is_disconnected(ix)) {
                     ("network disconnect", _)
                         if !self.members(network).contains(&ix) || self.is_disconnected(ix) =>
@@ -132,7 +132,7 @@ impl World {
                             network.name
                         )));
                     }
-                    _ if !is_only_one => return Err(call.unsupported(&call.names.join(" "))),
+                    _ if !is_only_network => return Err(call.unsupported(&call.names.join(" "))),
                     ("network disconnect", _) => Action::Rule(self.disconnection(ix)),
                     (_, true) => Action::RemoveRule(self.disconnection(ix)),
                     (_, false) => {
@@ -151,19 +151,19 @@ impl World {
     }
 
     fn list_networks(&self, call: &Invocation) -> Result<Outcome, Failure> {
-        let own = self
+        let custom = self
             .networks()
-            .filter(|own| own.name != "bridge")
-            .map(|own| (own.name.as_str(), "bridge"));
+            .filter(|custom| custom.name != "bridge")
+            .map(|custom| (custom.name.as_str(), "bridge"));
         let mut all: Vec<(&str, &str)> =
-            own.chain([("bridge", "bridge"), ("host", "host"), ("none", "null")]).collect();
+            custom.chain([("bridge", "bridge"), ("host", "host"), ("none", "null")]).collect();
         all.arrange(Ord::cmp);
-        let usual = if call.has("quiet") {
+        let default_format = if call.has("quiet") {
             "{{.ID}}"
         } else {
             "table {{.ID}}\t{{.Name}}\t{{.Driver}}\t{{.Scope}}"
         };
-        let format = call.value("format").unwrap_or(usual);
+        let format = call.value("format").unwrap_or(default_format);
         let template = Template::read(format, &["ID", "Name", "Driver", "Scope"]);
         let template = template.ok_or_else(|| call.unsupported(&format!("--format {format}")))?;
         let line = |&(name, driver): &(&str, &str)| {
@@ -174,10 +174,10 @@ impl World {
                 _ => "local".to_owned(),
             })
         };
-        let head = template.fill(|field| {
+        let heading = template.fill(|field| {
             if field == "ID" { "NETWORK ID".to_owned() } else { field.to_uppercase() }
         });
-        let lines: Vec<String> = std::iter::once(head).chain(all.iter().map(line)).collect();
+        let lines: Vec<String> = std::iter::once(heading).chain(all.iter().map(line)).collect();
         Ok(Outcome::with_output(&if template.table {
             table(&lines)
         } else {
@@ -189,12 +189,12 @@ impl World {
         if let Some(driver) = call.value("driver").filter(|driver| *driver != "bridge") {
             return Err(call.unsupported(&format!("--driver {driver}")));
         }
-        if self.find_network(name).is_some_and(|own| own.name == name) {
+        if self.find_network(name).is_some_and(|other| other.name == name) {
             return Err(daemon_failure(&format!("network with name {name} already exists")));
         }
-        let overlaps = |own: &Network, (first, last): (u32, u32)| {
-            let (start, end) = range(own.subnet, own.prefix);
-            own.name != name && first <= end && start <= last
+        let overlaps = |other: &Network, (first, last): (u32, u32)| {
+            let (start, end) = range(other.subnet, other.prefix);
+            other.name != name && first <= end && start <= last
         };
         if MAX_NETWORKS <= self.spec.networks.len() {
             let max = MAX_NETWORKS.to_string();
@@ -211,11 +211,11 @@ impl World {
                     .ok_or_else(|| call.unsupported(&format!("--subnet {text}")))?
             }
             None => {
-                let large = (18..32).map(|second| (Ipv4Addr::new(172, second, 0, 0), 16));
+                let large_pools = (18..32).map(|second| (Ipv4Addr::new(172, second, 0, 0), 16));
                 let mut pools =
-                    large.chain((1..16).map(|nth| (Ipv4Addr::new(192, 168, 16 * nth, 0), 20)));
+                    large_pools.chain((1..16).map(|nth| (Ipv4Addr::new(192, 168, 16 * nth, 0), 20)));
                 let free = pools.find(|&(ip, prefix)| {
-                    !self.spec.networks.iter().any(|own| overlaps(own, range(ip, prefix)))
+                    !self.spec.networks.iter().any(|other| overlaps(other, range(ip, prefix)))
                 });
                 let pinned = self
                     .pins
@@ -227,12 +227,12 @@ impl World {
             }
         };
         let (first, last) = range(subnet, prefix);
-        if self.networks().any(|own| overlaps(own, (first, last))) {
+        if self.networks().any(|other| overlaps(other, (first, last))) {
             return Err(daemon_failure(POOL_OVERLAPS));
         }
         let gateway = Ipv4Addr::from_bits(first + 1);
-        if let Some(own) = call.value("gateway").filter(|own| *own != gateway.to_string()) {
-            return Err(call.unsupported(&format!("--gateway {own}")));
+        if let Some(other) = call.value("gateway").filter(|other| *other != gateway.to_string()) {
+            return Err(call.unsupported(&format!("--gateway {other}")));
         }
         let network =
             Network { name: name.to_owned(), subnet: Ipv4Addr::from_bits(first), prefix, gateway };

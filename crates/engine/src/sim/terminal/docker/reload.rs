@@ -12,9 +12,9 @@ use std::sync::Arc;
 
 impl World {
     /// The server in container `ix` with its configuration file reread. `None` if that changes nothing.
-    pub fn reloaded_server(&self, ix: ContainerIx, reading: &LoadedProject) -> Option<Server> {
-        let (found, new) = self.server_in(ix, reading)?;
-        (reading.configs.contains_key(&found) && Some(&new) != self.server(ix)).then_some(new)
+    pub fn reloaded_server(&self, ix: ContainerIx, project: &LoadedProject) -> Option<Server> {
+        let (new_ix, new) = self.server_in(ix, project)?;
+        (project.configs.contains_key(&new_ix) && Some(&new) != self.server(ix)).then_some(new)
     }
 
     /// Finds a server in a newly read project. Returns its index there, and the existing server with the new
@@ -22,30 +22,30 @@ impl World {
     pub(in crate::sim::terminal) fn server_in(
         &self,
         ix: ContainerIx,
-        reading: &LoadedProject,
+        project: &LoadedProject,
     ) -> Option<(ContainerIx, Server)> {
         let (name, old) = (&self.spec.container(ix)?.name, self.server(ix)?);
-        let spec = reading.spec.as_ref()?;
-        let has_name = |ix| spec.container(ix).is_some_and(|own| own.name == *name);
-        let (found, new) = spec.servers().find(|(ix, _)| has_name(*ix))?;
+        let spec = project.spec.as_ref()?;
+        let has_name = |ix| spec.container(ix).is_some_and(|it| it.name == *name);
+        let (new_ix, new) = spec.servers().find(|(ix, _)| has_name(*ix))?;
         let Server { config, config_error, startup_error, .. } = new.clone();
         // A restart keeps the container's image and address.
         let mut config = config.with_profile(old.config.profile());
         self.address_changes(ix).iter().for_each(|change| change.apply(&mut config));
-        Some((found, Server { config, config_error, startup_error, ..old.clone() }))
+        Some((new_ix, Server { config, config_error, startup_error, ..old.clone() }))
     }
 
     /// Rereads the configuration of the containers that `docker start` or `docker restart` targets.
     pub(super) fn reload_configs(&mut self, targets: &[ContainerIx], cx: &Context) {
         let mut spec = Spec::clone(&self.spec);
-        for (ix, reading) in
+        for (ix, project) in
             self.read_projects(targets, Some(cx.client), (&cx.session, &cx.data_files[..]))
         {
-            self.check_new_diagnostics(cx.client, &reading);
+            self.check_new_diagnostics(cx.client, &project);
             if self.procedure_of(cx.client).is_some() {
-                self.check_reload(ix, &reading);
+                self.check_reload(ix, &project);
             }
-            if let Some(server) = self.reloaded_server(ix, &reading) {
+            if let Some(server) = self.reloaded_server(ix, &project) {
                 spec.containers[usize::from(ix.0)].program = Program::Server(Box::new(server));
             }
         }
@@ -77,12 +77,12 @@ impl World {
         if !self.terminal.has_edits && !self.terminal.copied.iter().any(is_edited) {
             return;
         }
-        let Some((_, reading)) = self.read_projects(&[ix], client, files).pop() else { return };
+        let Some((_, project)) = self.read_projects(&[ix], client, files).pop() else { return };
         self.terminal_mut().has_edits = true;
         // Only a procedure knows the Compose file that the container was created from.
         let server = match client {
-            Some(_) => self.server_in(ix, &reading).map(|it| it.1),
-            None => self.reloaded_server(ix, &reading),
+            Some(_) => self.server_in(ix, &project).map(|it| it.1),
+            None => self.reloaded_server(ix, &project),
         };
         let Some(server) = server else { return };
         if Some(&server) != self.server(ix) {
@@ -107,7 +107,7 @@ impl World {
         client: Option<ClientId>,
         (session, data_files): (&ShellSession, &[DataFile]),
     ) -> Vec<(ContainerIx, Arc<LoadedProject>)> {
-        let (mut readings, mut last) = (Vec::new(), None);
+        let (mut projects, mut last) = (Vec::new(), None);
         for &ix in targets.iter().filter(|_| self.has_project_files()) {
             let outer = self.spec.container(ix).and_then(|it| it.parent).unwrap_or(ix);
             let origin = self.origin(outer, session);
@@ -116,23 +116,23 @@ impl World {
             // Most containers can reuse the previous container's result.
             let key =
                 (origin.caller.files.clone(), origin.options.clone(), source.map(Arc::as_ptr));
-            let (_, reading) = match last.take().filter(|(before, _)| *before == key) {
-                Some(same) => last.insert(same),
+            let (_, project) = match last.take().filter(|(last_key, _)| *last_key == key) {
+                Some(cached) => last.insert(cached),
                 None => {
                     let files = self.project_files(session, data_files, &origin.options);
                     let (caller, files) = match source {
                         Some(source) => (&source.caller, source.files_at_restart(files)),
                         None => (&origin.caller, files),
                     };
-                    let reading = match client {
+                    let project = match client {
                         Some(client) => self.read_for_client(client, caller, &files),
                         None => compose::read_joining(caller, &files, &self.spec),
                     };
-                    last.insert((key, Arc::new(reading)))
+                    last.insert((key, Arc::new(project)))
                 }
             };
-            readings.push((ix, Arc::clone(reading)));
+            projects.push((ix, Arc::clone(project)));
         }
-        readings
+        projects
     }
 }

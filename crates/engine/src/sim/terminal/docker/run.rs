@@ -71,9 +71,9 @@ impl World {
             ));
         };
         let context = absolute(&cx.call.folder, context);
-        let usual = ["Dockerfile", "dockerfile"].map(|name| absolute(&context, name));
+        let default_files = ["Dockerfile", "dockerfile"].map(|name| absolute(&context, name));
         let candidates =
-            call.value("file").map_or(usual.to_vec(), |file| vec![absolute(&cx.call.folder, file)]);
+            call.value("file").map_or(default_files.to_vec(), |file| vec![absolute(&cx.call.folder, file)]);
         let file = candidates.iter().find(|path| cx.session.files().contains_key(*path));
         let file = file.ok_or(Failure::Error("ERROR: failed to solve: failed to read dockerfile: open Dockerfile: no such file or directory".into()))?;
         let mut fields = vec![
@@ -103,11 +103,11 @@ impl World {
             str::to_owned,
         );
         let prefix = if call.verb == "run" { "docker: " } else { "" };
-        let refused = |why: String| Failure::Error(format!("{prefix}{}", daemon_error(&why)));
+        let daemon_failure = |why: String| Failure::Error(format!("{prefix}{}", daemon_error(&why)));
         if name.is_empty()
             || !name.chars().all(|letter| letter.is_ascii_alphanumeric() || "_.-".contains(letter))
         {
-            return Err(refused(format!(
+            return Err(daemon_failure(format!(
                 "Invalid container name ({name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed."
             )));
         }
@@ -116,7 +116,7 @@ impl World {
             .ok()
             .filter(|ix| self.spec.containers[usize::from(ix.0)].name == name)
         {
-            return Err(refused(format!(
+            return Err(daemon_failure(format!(
                 "Conflict. The container name \"/{name}\" is already in use by container \"{}\". You have to remove (or \
                  rename) that container to be able to reuse that name.",
                 container_id(&self.spec, ix)
@@ -132,13 +132,13 @@ impl World {
         if joins.is_some() || ["host", "none", "bridge", "default"].contains(&network) {
             fields.push(("network_mode", if joins.is_some() { "none" } else { network }.into()));
         } else {
-            let known = self
+            let existing = self
                 .find_network(network)
-                .ok_or_else(|| refused(format!("network {network} not found.")))?;
+                .ok_or_else(|| daemon_failure(format!("network {network} not found.")))?;
             let mut attachment = vec![("aliases", list(call.values("network-alias")))];
             attachment.extend(call.value("ip").map(|ip| ("ipv4_address", ip.into())));
             fields.push(("networks", object(vec![("own", object(attachment))])));
-            networks.push(("own", object(vec![("name", known.name.as_str().into())])));
+            networks.push(("own", object(vec![("name", existing.name.as_str().into())])));
         }
         if let Some(link) = call.value("link").filter(|_| networks.is_empty()) {
             return Err(call.unsupported(&format!("--link {link}")));
@@ -146,8 +146,8 @@ impl World {
         let mut single = self.read_single(cx, &name, fields, networks)?;
         let argv = compose::service_start(&single.origin.caller, &single.files, &name)
             .map(|start| start.argv);
-        let then = one_off(call, cx, &mut single.spec, ContainerIx(0), argv.unwrap_or_default());
-        Ok(self.start_single(call, cx, single.deployment(joins, then), log))
+        let on_done = one_off(call, cx, &mut single.spec, ContainerIx(0), argv.unwrap_or_default());
+        Ok(self.start_single(call, cx, single.deployment(joins, on_done), log))
     }
 
     fn start_single(
@@ -194,8 +194,8 @@ impl World {
             ),
         ];
         let mut single = self.read_single(cx, "redis-server", fields, Vec::new())?;
-        let own = &mut single.spec.containers[0];
-        let Program::Server(server) = &own.program else {
+        let container = &mut single.spec.containers[0];
+        let Program::Server(server) = &container.program else {
             return Err(Failure::NotSimulated(cx.call.argv.join(" ")));
         };
         if let Some(text) = server.config_error.clone() {
@@ -206,7 +206,7 @@ impl World {
             server.config.port,
             server.config.get("daemonize").is_some_and(|value| value == "yes"),
         );
-        (own.service, own.name) = (port.to_string(), format!("127.0.0.1:{port}"));
+        (container.service, container.name) = (port.to_string(), format!("127.0.0.1:{port}"));
         if self.find_deployed(&single.spec, ContainerIx(0)).is_some_and(|old| self.is_up(old))
             || self.article_host().is_some() && self.is_published(port)
         {
@@ -214,17 +214,17 @@ impl World {
                 "Could not create server TCP listening socket *:{port}: bind: Address already in use"
             )));
         }
-        let mut then = Completion::Nothing;
+        let mut on_done = Completion::Nothing;
         if !detaches
             && !cx.call.background
             && !cx.call.argv.iter().any(|word| word == "--daemonize")
         {
             single.notes.push(Note::new("shell-note-background", &[]));
             if self.article_host().is_some() && !has_logfile {
-                then = Completion::Logs(DockerTool::Docker);
+                on_done = Completion::Logs(DockerTool::Docker);
             }
         }
-        Ok(self.deploy(single.deployment(None, then), log))
+        Ok(self.deploy(single.deployment(None, on_done), log))
     }
 
     /// Whether a running container has this port of the host.
@@ -234,6 +234,7 @@ impl World {
         running.flat_map(|it| &it.published).any(|it| it.host_port == port)
     }
 
+    /// Builds a Compose file with the one service `name`, and loads it.
     fn read_single(
         &mut self,
         cx: &Context,

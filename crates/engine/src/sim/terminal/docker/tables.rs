@@ -81,43 +81,43 @@ pub fn list(world: &World, list: &ContainerTable) -> String {
     )
 }
 
-fn rows(world: &World, list: &ContainerTable, mut all: Vec<ContainerIx>) -> String {
-    all.retain(|ix| match world.state(*ix) {
+fn rows(world: &World, list: &ContainerTable, mut listed: Vec<ContainerIx>) -> String {
+    listed.retain(|ix| match world.state(*ix) {
         ContainerState::Absent => false,
         ContainerState::Created | ContainerState::Exited(_) => list.all,
         _ => true,
     });
     match list.tool {
         // The newest first.
-        DockerTool::Docker => all.reverse(),
-        DockerTool::Compose => all.arrange_by(|ix| cell(world, *ix, "Name")),
+        DockerTool::Docker => listed.reverse(),
+        DockerTool::Compose => listed.arrange_by(|ix| cell(world, *ix, "Name")),
     }
     if list.quiet {
-        return all.iter().map(|ix| id(world.spec(), *ix) + "\n").collect();
+        return listed.iter().map(|ix| id(world.spec(), *ix) + "\n").collect();
     }
     let columns = columns(list.tool);
-    let head = |field: &str| {
+    let heading = |field: &str| {
         columns
             .iter()
-            .find(|(own, _)| *own == field)
-            .map_or(field.to_uppercase(), |(_, head)| (*head).to_owned())
+            .find(|(name, _)| *name == field)
+            .map_or(field.to_uppercase(), |(_, heading)| (*heading).to_owned())
     };
     let line = |cell: &dyn Fn(&str) -> String| match &list.format {
         Some(template) => template.fill(cell),
         None => columns.map(|(field, _)| cell(field)).join("\t"),
     };
-    let lines = all.iter().map(|&ix| line(&|field| cell(world, ix, field)));
+    let lines = listed.iter().map(|&ix| line(&|field| cell(world, ix, field)));
     if list.format.as_ref().is_some_and(|template| !template.table) {
         return lines.map(|line| line + "\n").collect();
     }
-    table(&std::iter::once(line(&head)).chain(lines).collect::<Vec<_>>())
+    table(&std::iter::once(line(&heading)).chain(lines).collect::<Vec<_>>())
 }
 
 /// The value of a template field, such as `Image` or `Status`, for a container.
 pub(super) fn cell(world: &World, ix: ContainerIx, field: &str) -> String {
     let spec = world.spec();
-    let Some(own) = spec.container(ix) else { return String::new() };
-    match (field, &own.program) {
+    let Some(container) = spec.container(ix) else { return String::new() };
+    match (field, &container.program) {
         ("ID", _) => id(spec, ix),
         ("Image", Program::Other { image }) => image.clone(),
         ("Image", _) => world.image_tag(ix).cloned().unwrap_or_else(|| {
@@ -131,14 +131,14 @@ pub(super) fn cell(world: &World, ix: ContainerIx, field: &str) -> String {
         ("Status", _) => status(world, ix),
         ("State", _) => state(world, ix).to_owned(),
         ("Ports", _) => ports(world, ix),
-        ("Service", _) => own.service.clone(),
+        ("Service", _) => container.service.clone(),
         ("Networks", _) => world
             .attachments(ix)
             .iter()
             .map(|(network, _)| network.name.as_str())
             .collect::<Vec<_>>()
             .join(","),
-        _ => own.name.clone(),
+        _ => container.name.clone(),
     }
 }
 
@@ -169,27 +169,27 @@ fn status(world: &World, ix: ContainerIx) -> String {
 /// The `PORTS` cell, such as `0.0.0.0:7001-7006->7001-7006/tcp`. Empty for a container that shares another's network.
 fn ports(world: &World, ix: ContainerIx) -> String {
     let spec = world.spec();
-    let home = spec.container(ix).and_then(|own| spec.namespaces.get(usize::from(own.namespace.0)));
-    let down = matches!(world.state(ix), ContainerState::Exited(_) | ContainerState::Created);
-    let Some(home) = home.filter(|home| home.owner == Some(ix) && !down) else {
+    let namespace = spec.container(ix).and_then(|it| spec.namespaces.get(usize::from(it.namespace.0)));
+    let is_down = matches!(world.state(ix), ContainerState::Exited(_) | ContainerState::Created);
+    let Some(namespace) = namespace.filter(|namespace| namespace.owner == Some(ix) && !is_down) else {
         return String::new();
     };
-    let mut published = home.published.clone();
-    published.arrange_by(|own| (own.container_port, own.host_port));
+    let mut published = namespace.published.clone();
+    published.arrange_by(|it| (it.container_port, it.host_port));
     // The image exposes port 6379, so it is listed even if it is not published.
-    let open = !published.iter().any(|own| own.container_port == 6379);
-    let mut cells: Vec<String> = open.then(|| "6379/tcp".to_owned()).into_iter().collect();
+    let lists_6379 = !published.iter().any(|it| it.container_port == 6379);
+    let mut cells: Vec<String> = lists_6379.then(|| "6379/tcp".to_owned()).into_iter().collect();
     let mut at = 0;
     while let Some(first) = published.get(at) {
-        let same = |n: &usize| {
-            published.get(at + n).is_some_and(|own| {
+        let is_consecutive = |n: &usize| {
+            published.get(at + n).is_some_and(|it| {
                 let n = *n as u16;
                 let both = (first.host_port.checked_add(n), first.container_port.checked_add(n));
-                both == (Some(own.host_port), Some(own.container_port))
+                both == (Some(it.host_port), Some(it.container_port))
             })
         };
         let length = if first.host_port == first.container_port {
-            (1..).take_while(same).count() + 1
+            (1..).take_while(is_consecutive).count() + 1
         } else {
             1
         };

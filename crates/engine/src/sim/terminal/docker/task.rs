@@ -113,12 +113,12 @@ impl World {
 
     /// Stops the containers that are to be replaced, then starts all chosen ones.
     pub(super) fn deploy(&mut self, deployment: Deployment, log: &mut dyn Log) -> Outcome {
-        let new = deployment
+        let new_containers = deployment
             .chosen
             .iter()
             .filter(|ix| self.find_deployed(&deployment.spec, **ix).is_none());
-        let added = new.count()
-            + deployment.spec.containers.iter().filter(|own| own.parent.is_some()).count();
+        let added = new_containers.count()
+            + deployment.spec.containers.iter().filter(|it| it.parent.is_some()).count();
         if MAX_CONTAINERS < self.containers.len() + added
             || MAX_SERVERS < self.spec.servers().count() + added
         {
@@ -153,20 +153,20 @@ impl World {
         let is_new = |network: &&slotlab_common::model::spec::Network| {
             self.find_network(&network.name).is_none() && self.is_project_network(network)
         };
-        let made = spec
+        let new_networks = spec
             .networks
             .iter()
             .filter(is_new)
-            .map(|own| format!("Network {}", own.name))
+            .map(|item| format!("Network {}", item.name))
             .collect();
         let before = self.procedure().map(|_| self.servers_before_deployment());
         let targets = self.install(&spec, &chosen);
         for &ix in &targets {
             Arc::make_mut(&mut self.terminal).origins.insert(ix, origin.clone());
-            let home = joins.map(|owner| self.spec.containers[usize::from(owner.0)].namespace);
+            let joined_namespace = joins.map(|owner| self.spec.containers[usize::from(owner.0)].namespace);
             for program in self.inner_programs(ix).into_iter().chain([ix]) {
-                let own = &mut Arc::make_mut(&mut self.spec).containers[usize::from(program.0)];
-                own.namespace = home.unwrap_or(own.namespace);
+                let item = &mut Arc::make_mut(&mut self.spec).containers[usize::from(program.0)];
+                item.namespace = joined_namespace.unwrap_or(item.namespace);
             }
         }
         if let Some(before) = before {
@@ -190,7 +190,7 @@ impl World {
             unknown: Vec::new(),
         };
         let mut task = self.task(&command, notes, on_done);
-        task.plan.created_networks = made;
+        task.plan.created_networks = new_networks;
         self.poll_task(task, log)
     }
 
@@ -202,10 +202,10 @@ impl World {
     ) -> Outcome {
         for nth in 0..task.steps.len() {
             let ix = task.steps[nth].step.ix;
-            let starts = task.steps[nth].step.completion == StepCompletion::Started
+            let awaits_deps = task.steps[nth].step.completion == StepCompletion::Started
                 && task.plan.tool == DockerTool::Compose;
             if task.steps[nth].action.is_some()
-                && (!starts || self.dependencies_are_met(ix, &task.steps))
+                && (!awaits_deps || self.dependencies_are_met(ix, &task.steps))
             {
                 let step = &mut task.steps[nth];
                 step.incarnation = self.runtime(ix).incarnation;
@@ -254,14 +254,14 @@ impl World {
                 return Outcome::Spawn(Spawn { at: Place::Container(ix), ..*spawn });
             }
             (Completion::Id, Some(ix), _) => stdout = container_id(&self.spec, ix) + "\n",
-            (Completion::Logs(by), _, _) => {
-                if by == DockerTool::Compose {
+            (Completion::Logs(tool), _, _) => {
+                if tool == DockerTool::Compose {
                     stdout = self.progress_table(&task);
                     stderr.push(OutputPart::Note(Note::new("shell-note-attached", &[])));
                 }
-                let of: Vec<ContainerIx> = task.steps.iter().map(|it| it.step.ix).collect();
-                logged = self.logged_errors(&of).min();
-                stdout += &self.merged_logs(&of, by == DockerTool::Compose, |lines| {
+                let containers: Vec<ContainerIx> = task.steps.iter().map(|it| it.step.ix).collect();
+                logged = self.logged_errors(&containers).min();
+                stdout += &self.merged_logs(&containers, tool == DockerTool::Compose, |lines| {
                     lines.retain(|(at, _)| task.began <= *at)
                 });
             }
@@ -299,7 +299,7 @@ impl World {
                     .inner_programs(on)
                     .into_iter()
                     .chain([on])
-                    .any(|own| self.server(own).is_some());
+                    .any(|program| self.server(program).is_some());
                 self.runtime_mut(on).healthy = self.is_serving(on) || !has_server;
             }
             step.done_at.is_some() && self.is_met(*dependency)
@@ -334,15 +334,15 @@ impl World {
             && step.incarnation < runtime.incarnation
             && runtime.record.start_failure.is_some()
         {
-            let life = runtime.record.start_failure?;
-            let is_port = matches!(life, crate::sim::ContainerEvent::PortAllocated { .. });
-            let mut error = vec![error_line(&start_error(life)?)];
+            let event = runtime.record.start_failure?;
+            let is_port = matches!(event, crate::sim::ContainerEvent::PortAllocated { .. });
+            let mut error = vec![error_line(&start_error(event)?)];
             error.extend(is_port.then(|| OutputPart::Note(Note::new("shell-note-port", &[]))));
             return Some(error);
         }
-        let own = &self.spec.containers[usize::from(ix.0)];
+        let container = &self.spec.containers[usize::from(ix.0)];
         let failed =
-            own.depends_on.iter().filter(|_| step.action.is_some()).find_map(|dependency| {
+            container.depends_on.iter().filter(|_| step.action.is_some()).find_map(|dependency| {
                 let other = &self.spec.containers[usize::from(dependency.container.0)];
                 let (_, code) = self
                     .runtime(dependency.container)
@@ -361,7 +361,7 @@ impl World {
                     DependencyCondition::Started | DependencyCondition::Completed => None,
                 }
             });
-        let waiting = || OutputPart::Note(Note::new("shell-note-waiting", &[("name", &own.name)]));
+        let waiting = || OutputPart::Note(Note::new("shell-note-waiting", &[("name", &container.name)]));
         let error = failed
             .as_deref()
             .map(error_line)
@@ -370,8 +370,8 @@ impl World {
     }
 
     fn progress_table(&self, task: &DockerTask) -> String {
-        let done = |what: &String, status: &str| UpRow {
-            resource: what.clone(),
+        let done = |resource: &String, status: &str| UpRow {
+            resource: resource.clone(),
             status: status.into(),
             progress: RowProgress::Done,
             elapsed_ms: 100,
@@ -383,9 +383,9 @@ impl World {
             elapsed_ms: done_at.unwrap_or(self.now).micros_since(task.began) / 1000,
         };
         let mut rows: Vec<UpRow> =
-            task.plan.created_networks.iter().map(|what| done(what, "Created")).collect();
+            task.plan.created_networks.iter().map(|resource| done(resource, "Created")).collect();
         rows.extend(task.steps.iter().map(container));
-        rows.extend(task.plan.removed.iter().map(|what| done(what, "Removed")));
+        rows.extend(task.plan.removed.iter().map(|resource| done(resource, "Removed")));
         if rows.is_empty() {
             String::new()
         } else {

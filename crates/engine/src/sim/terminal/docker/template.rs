@@ -43,14 +43,14 @@ impl Template {
         template.try_fill(|_| String::new()).map(|_| template)
     }
 
-    /// Renders the template. `says` returns the value of each field.
-    pub fn fill(&self, description: impl Fn(&str) -> String) -> String {
-        self.try_fill(description).unwrap_or_default()
+    /// Renders the template. `value_of` returns the value of each field.
+    pub fn fill(&self, value_of: impl Fn(&str) -> String) -> String {
+        self.try_fill(value_of).unwrap_or_default()
     }
 
-    fn try_fill(&self, says: impl Fn(&str) -> String) -> Option<String> {
+    fn try_fill(&self, value_of: impl Fn(&str) -> String) -> Option<String> {
         self.render(&Json::Object(
-            self.fields.iter().map(|field| (field.clone(), Json::Text(says(field)))).collect(),
+            self.fields.iter().map(|field| (field.clone(), Json::Text(value_of(field)))).collect(),
         ))
     }
 
@@ -124,6 +124,7 @@ struct Renderer {
 }
 
 impl Renderer {
+    /// Renders `nodes`. `dot` is the value of `.` in the template.
     fn run(&mut self, nodes: &[Node], dot: &Json) -> Option<()> {
         for node in nodes {
             self.steps = Some(self.steps + 1)
@@ -206,7 +207,7 @@ impl Renderer {
             '(' => (self.pipeline(words, dot)?, words.split_off_first()?.strip_prefix(')')?),
             '$' => {
                 let (name, path) = word.split_at(word.find('.').unwrap_or(word.len()));
-                (self.variables.iter().rfind(|(own, _)| own == name)?.1.clone(), path)
+                (self.variables.iter().rfind(|(declared, _)| declared == name)?.1.clone(), path)
             }
             _ => return word.parse().ok().map(Json::Number),
         };
@@ -216,6 +217,7 @@ impl Renderer {
     }
 }
 
+/// Calls a template function such as `index` or `printf`. `None` if it or its arguments are unsupported.
 fn function(name: &str, args: &[Json]) -> Option<Json> {
     let plain = |args: &[Json]| args.iter().map(Json::plain).collect::<Option<Vec<String>>>();
     Some(match (name, args) {
@@ -239,8 +241,8 @@ fn function(name: &str, args: &[Json]) -> Option<Json> {
                 fits.then(|| filled.map(|(part, value)| format!("{part}{value}")).collect())?,
             )
         }
-        ("split", [Json::Text(text), Json::Text(sign)]) => {
-            Json::List(text.split(sign.as_str()).map(Json::from).collect())
+        ("split", [Json::Text(text), Json::Text(separator)]) => {
+            Json::List(text.split(separator.as_str()).map(Json::from).collect())
         }
         ("slice", [Json::Text(text), Json::Number(from)]) => {
             text.get(usize::try_from(*from).ok()?..)?.into()

@@ -24,7 +24,7 @@ pub(super) fn yaml(value: &Json) -> String {
 }
 
 /// The notes about a project's errors and unsimulated features.
-pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool) -> Vec<Note> {
+pub(super) fn notes(loaded: &LoadedProject, shows_error: impl Fn(&Diagnostic) -> bool) -> Vec<Note> {
     let note = |diagnostic: &Diagnostic| {
         let file = diagnostic.at.file.trim_start_matches(compose::HOST_FOLDER);
         let place = match diagnostic.at.line {
@@ -38,14 +38,14 @@ pub(super) fn notes(reading: &LoadedProject, shows: impl Fn(&Diagnostic) -> bool
             &args.chain([("place", place.as_str())]).collect::<Vec<_>>(),
         )
     };
-    let matters = |diagnostic: &&Diagnostic| {
-        is_limit(diagnostic.code) || diagnostic.severity() == Severity::Error && shows(diagnostic)
+    let is_shown = |diagnostic: &&Diagnostic| {
+        is_limit(diagnostic.code) || diagnostic.severity() == Severity::Error && shows_error(diagnostic)
     };
     // Report a problem only once, even if several services have it.
-    let mut told = std::collections::BTreeSet::new();
+    let mut reported = std::collections::BTreeSet::new();
     let is_new =
-        |diagnostic: &&Diagnostic| told.insert((diagnostic.code.name(), diagnostic.args.clone()));
-    reading.diagnostics.iter().filter(matters).filter(is_new).map(note).collect()
+        |diagnostic: &&Diagnostic| reported.insert((diagnostic.code.name(), diagnostic.args.clone()));
+    loaded.diagnostics.iter().filter(is_shown).filter(is_new).map(note).collect()
 }
 
 impl World {
@@ -65,10 +65,10 @@ impl World {
                 .filter(|ix| self.project_of(*ix) == Some(name))
                 .collect()
         };
-        let is_plain = cx.call.folder == self.project_folder()
+        let is_default_project = cx.call.folder == self.project_folder()
             && !call.has("file")
             && !call.has("project-name");
-        if is_plain && self.has_one_project() {
+        if is_default_project && self.has_one_project() {
             return containers(&self.spec);
         }
         let Some(spec) =
@@ -76,14 +76,14 @@ impl World {
         else {
             return of_project(&self.spec.project);
         };
-        let mut own: Vec<ContainerIx> = of_project(&spec.project);
+        let mut members: Vec<ContainerIx> = of_project(&spec.project);
         // Containers of services that the files do not have are orphans.
         let service = |ix: &ContainerIx| &self.spec.containers[usize::from(ix.0)].service;
-        own.retain(|ix| {
+        members.retain(|ix| {
             call.has("remove-orphans")
                 || spec.containers.iter().any(|new| new.service == *service(ix))
         });
-        own
+        members
     }
 
     /// Reads the project in the working directory, with the YAML in `services` as an override. `None` if there is no
@@ -105,16 +105,16 @@ impl World {
             call.value("project-name")
                 .map(|name| ("COMPOSE_PROJECT_NAME".to_owned(), name.to_owned())),
         );
-        let listed = |option: &str, variable: &str, between: char| -> Vec<String> {
+        let paths_of = |option: &str, variable: &str, separator: char| -> Vec<String> {
             let inherited = cx.call.variables.get(variable).filter(|_| !call.has(option));
             call.values(option)
                 .into_iter()
-                .chain(inherited.into_iter().flat_map(|list| list.split(between)))
+                .chain(inherited.into_iter().flat_map(|list| list.split(separator)))
                 .map(path)
                 .collect()
         };
         (caller.files, caller.env_files) =
-            (listed("file", "COMPOSE_FILE", ':'), listed("env-file", "COMPOSE_ENV_FILES", ','));
+            (paths_of("file", "COMPOSE_FILE", ':'), paths_of("env-file", "COMPOSE_ENV_FILES", ','));
         caller.profiles = if all_profiles { vec!["*"] } else { call.values("profile") }
             .into_iter()
             .map(str::to_owned)
@@ -122,8 +122,8 @@ impl World {
         let is_listed = files.get(".env").is_some_and(|text| text.contains("COMPOSE_FILE"))
             && cx.call.folder == self.project_folder();
         if caller.files.is_empty() && !is_listed {
-            let here = format!("{}/", path(".")).trim_start_matches("./").to_owned();
-            let inside = files.iter().filter_map(|(name, _)| name.strip_prefix(&here));
+            let folder_prefix = format!("{}/", path(".")).trim_start_matches("./").to_owned();
+            let inside = files.iter().filter_map(|(name, _)| name.strip_prefix(&folder_prefix));
             let inside = inside.fold(Files::new(), |inside, name| inside.with(name, ""));
             caller.files = [Some(inside.compose_file()?.0), inside.override_file()]
                 .into_iter()
@@ -145,9 +145,9 @@ impl World {
         let files = self.with_server_choice(files, &caller);
         let images = compose::service_images(&caller, &files);
         self.name_after_folder(&mut caller, &files);
-        let reading = self.read_for_client(cx.client, &caller, &files);
-        let project = reading.spec.as_ref().map(|spec| spec.project.clone());
-        Some((Origin { caller, options, project, images }, files, reading))
+        let loaded = self.read_for_client(cx.client, &caller, &files);
+        let project = loaded.spec.as_ref().map(|spec| spec.project.clone());
+        Some((Origin { caller, options, project, images }, files, loaded))
     }
 
     /// In an article's empty lab, names the project after its subfolder, even though the lab has a `lab.json`.
@@ -172,10 +172,10 @@ impl World {
         if !call.has("quiet") && !call.has("services") {
             return Err(call.unsupported(""));
         }
-        let (_, _, reading) =
+        let (_, _, loaded) =
             self.read_project(call, cx, String::new(), false).ok_or_else(no_file)?;
         let spec =
-            reading.spec.as_ref().ok_or_else(|| Failure::Notes(notes(&reading, |_| true)))?;
+            loaded.spec.as_ref().ok_or_else(|| Failure::Notes(notes(&loaded, |_| true)))?;
         let mut services: Vec<String> = containers(spec)
             .iter()
             .map(|ix| spec.containers[usize::from(ix.0)].service.clone() + "\n")
@@ -193,7 +193,7 @@ impl World {
     ) -> Result<Outcome, Failure> {
         let scales = scales(call);
         let usage = || Failure::Error("requires at least 1 arg(s), only received 0".into());
-        let named: Vec<&str> = match call.verb {
+        let services: Vec<&str> = match call.verb {
             "run" => vec![call.names.first().ok_or_else(usage)?],
             "scale" => scales.iter().map(|(service, _)| *service).collect(),
             _ => call.names.iter().map(String::as_str).collect(),
@@ -203,8 +203,8 @@ impl World {
         } else {
             scales.iter().map(scale_line).collect()
         };
-        let Some((origin, files, reading)) =
-            self.read_project(call, cx, options, !named.is_empty())
+        let Some((origin, files, loaded)) =
+            self.read_project(call, cx, options, !services.is_empty())
         else {
             // A simulation that was loaded without its files can still start its existing containers.
             let command = call
@@ -212,32 +212,32 @@ impl World {
                 .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
             return Ok(self.start_lifecycle_command(&command.ok_or_else(no_file)??, log));
         };
-        let mut notes = notes(&reading, |diagnostic| {
+        let mut notes = notes(&loaded, |diagnostic| {
             call.verb != "run" || !diagnostic.code.name().starts_with("create-")
         });
-        let mut spec = reading.spec.clone().ok_or_else(|| Failure::Notes(notes.clone()))?;
-        check_services(&named, &reading, &spec)?;
+        let mut spec = loaded.spec.clone().ok_or_else(|| Failure::Notes(notes.clone()))?;
+        check_services(&services, &loaded, &spec)?;
         self.check_subnets(&spec)?;
-        let chosen = choose(&spec, &named, !call.has("no-deps"));
-        let logs = call.is_attached_up() && self.article_host().is_some();
+        let chosen = choose(&spec, &services, !call.has("no-deps"));
+        let shows_logs = call.is_attached_up() && self.article_host().is_some();
         let mut on_done =
-            if logs { Completion::Logs(DockerTool::Compose) } else { Completion::Report };
+            if shows_logs { Completion::Logs(DockerTool::Compose) } else { Completion::Report };
         if let (Some(&ix), "run") = (chosen.last(), call.verb) {
-            let argv = compose::service_start(&origin.caller, &files, named[0])
+            let argv = compose::service_start(&origin.caller, &files, services[0])
                 .map(|start| start.argv)
                 .unwrap_or_default();
             // Clear its DNS names, so that the service name does not resolve to the one-off container.
             spec.namespaces
                 .iter_mut()
-                .filter(|own| own.owner == Some(ix))
-                .for_each(|own| own.names.clear());
+                .filter(|namespace| namespace.owner == Some(ix))
+                .for_each(|namespace| namespace.names.clear());
             on_done = one_off(call, cx, &mut spec, ix, argv);
         }
         self.remove_surplus(call, scope, &spec, log);
         if call.verb == "up" && self.recreates_cluster(&spec, &chosen) {
             notes.push(Note::new("shell-note-create-again", &[]));
         }
-        let redefined = self.redefined(cx.client, call, (&origin.caller, files), &reading, &chosen);
+        let redefined = self.redefined(cx.client, call, (&origin.caller, files), &loaded, &chosen);
         let replaced = self.containers_to_replace(call, &redefined, &origin, &spec, &chosen);
         let (spec, origin) = (Arc::new(spec), Arc::new(origin));
         Ok(self.deploy(
@@ -256,14 +256,14 @@ impl World {
     ) {
         let scales = scales(call);
         for &node in scope {
-            let own = &self.spec.containers[usize::from(node.0)];
-            let has_service = spec.containers.iter().any(|new| new.service == own.service);
+            let existing = &self.spec.containers[usize::from(node.0)];
+            let has_service = spec.containers.iter().any(|new| new.service == existing.service);
             let is_surplus = if has_service {
-                call.verb != "run" && scales.iter().any(|(name, _)| *name == own.service)
+                call.verb != "run" && scales.iter().any(|(name, _)| *name == existing.service)
             } else {
                 call.has("remove-orphans")
             };
-            if is_surplus && spec.containers.iter().all(|new| new.name != own.name) {
+            if is_surplus && spec.containers.iter().all(|new| new.name != existing.name) {
                 // It may have been removed before.
                 _ = self.apply_for_script(&Action::Remove { node, volumes: false }, log);
             }
@@ -364,16 +364,16 @@ fn scale_line(&(service, count): &(&str, &str)) -> String {
 }
 
 /// Refuses a service that the project does not have.
-fn check_services(named: &[&str], reading: &LoadedProject, spec: &Spec) -> Result<(), Failure> {
+fn check_services(services: &[&str], loaded: &LoadedProject, spec: &Spec) -> Result<(), Failure> {
     let is_unknown = |name: &&&str| {
-        reading
+        loaded
             .diagnostics
             .iter()
             .any(|it| it.code == DiagnosticCode::ImageMissing && it.args[0].1 == **name)
     };
     let is_missing =
-        |name: &&&str| is_unknown(name) || spec.containers.iter().all(|own| own.service != **name);
-    if let Some(name) = named.iter().find(is_missing) {
+        |name: &&&str| is_unknown(name) || spec.containers.iter().all(|container| container.service != **name);
+    if let Some(name) = services.iter().find(is_missing) {
         return Err(Failure::Error(format!("no such service: {name}")));
     }
     Ok(())
@@ -392,11 +392,11 @@ fn choose(spec: &Spec, services: &[&str], with_dependencies: bool) -> Vec<Contai
     chosen.retain(|ix| services.contains(&spec.containers[usize::from(ix.0)].service.as_str()));
     let mut at = 0;
     while let Some(ix) = chosen.get(at).filter(|_| with_dependencies) {
-        let before = spec.containers[usize::from(ix.0)]
+        let dependencies = spec.containers[usize::from(ix.0)]
             .depends_on
             .iter()
             .map(|dependency| dependency.container);
-        let new: Vec<ContainerIx> = before.filter(|on| !chosen.contains(on)).collect();
+        let new: Vec<ContainerIx> = dependencies.filter(|on| !chosen.contains(on)).collect();
         chosen.extend(new);
         at += 1;
     }
@@ -418,13 +418,13 @@ pub(super) fn one_off(
     }
     let has_server = spec
         .servers()
-        .any(|(own, _)| own == ix || spec.containers[usize::from(own.0)].parent == Some(ix));
+        .any(|(target, _)| target == ix || spec.containers[usize::from(target.0)].parent == Some(ix));
     if call.has("detach") || has_server || argv.is_empty() {
         return Completion::Id;
     }
     let image = spec.tool_profile(crate::sim::Place::Container(ix)).image().into();
-    let own = &mut spec.containers[usize::from(ix.0)];
-    (own.program, own.restart) = (Program::Other { image }, Restart::No);
+    let target = &mut spec.containers[usize::from(ix.0)];
+    (target.program, target.restart) = (Program::Other { image }, Restart::No);
     Completion::Run(Box::new(Spawn {
         ends_container: Some(call.has("rm")),
         ..super::spawn(call, cx, ix, argv)

@@ -14,15 +14,15 @@ use std::collections::BTreeMap;
 
 /// The fatal runs of each case, by the top-level line during which it is injected; None for after the script.
 fn exposures(rehearsal: &Rehearsal) -> BTreeMap<Option<u32>, BTreeMap<usize, Tally>> {
-    let mut all: BTreeMap<_, BTreeMap<_, Tally>> = BTreeMap::new();
+    let mut by_line: BTreeMap<_, BTreeMap<_, Tally>> = BTreeMap::new();
     for ((moment, case), runs) in rehearsal.runs.iter().filter(|(_, runs)| runs.is_exposed) {
         let line = match moment {
             Moment::At(line) => Some(line.caller.unwrap_or(line.number)),
             Moment::Before | Moment::After => None,
         };
-        all.entry(line).or_default().entry(*case).or_default().merge(&runs.tally);
+        by_line.entry(line).or_default().entry(*case).or_default().merge(&runs.tally);
     }
-    all
+    by_line
 }
 
 pub(super) fn exposed_lines(rehearsal: &Rehearsal) -> Vec<u32> {

@@ -12,6 +12,7 @@ use slotlab_common::primitives::order::Arrange;
 /// The maximum number of script lines that one sentence names.
 const MAX_LINES: usize = 6;
 
+/// The distinct numbers of these lines, in ascending order.
 pub(super) fn numbers(lines: impl Iterator<Item = Line>) -> Vec<u32> {
     let mut numbers: Vec<u32> = lines.map(|line| line.number).collect();
     numbers.arrange(Ord::cmp);
@@ -31,7 +32,7 @@ pub(super) fn with_lines(lang: Lang, id: &str, numbers: &[u32]) -> String {
 /// Sentences on what went wrong in the undisturbed run, and at which lines.
 pub(super) fn observations(lang: Lang, first: &UndisturbedRun, secrets: &Secrets) -> Vec<String> {
     let mut details = restart_notes(lang, first, secrets);
-    let about = |id, ix, error: &str| {
+    let about_node = |id, ix, error: &str| {
         text(
             lang,
             id,
@@ -42,9 +43,9 @@ pub(super) fn observations(lang: Lang, first: &UndisturbedRun, secrets: &Secrets
         first
             .startup_error
             .iter()
-            .map(|(ix, it)| about("what-if-script-breaks-start.why", *ix, it)),
+            .map(|(ix, it)| about_node("what-if-script-breaks-start.why", *ix, it)),
     );
-    details.extend(first.broken_replica.map(|ix| about("what-if-script-breaks-sync.why", ix, "")));
+    details.extend(first.broken_replica.map(|ix| about_node("what-if-script-breaks-sync.why", ix, "")));
     details.extend(
         first.loss_line.map(|line| with_lines(lang, "what-if-script-loss-line", &[line.number])),
     );
@@ -64,9 +65,9 @@ pub(super) fn observations(lang: Lang, first: &UndisturbedRun, secrets: &Secrets
 
 fn restart_notes(lang: Lang, first: &UndisturbedRun, secrets: &Secrets) -> Vec<String> {
     let (restarts, mut notes) = (&first.restarts, Vec::new());
-    if let Some((node, harms)) = &restarts.first_failure {
-        let sentence = |harm: &RestartFailure| {
-            let (id, what) = match harm {
+    if let Some((node, failures)) = &restarts.first_failure {
+        let sentence = |failure: &RestartFailure| {
+            let (id, detail) = match failure {
                 RestartFailure::DoesNotStart(error) => ("what-if-restart.start", error.as_str()),
                 RestartFailure::Login(user) => ("what-if-restart.login", user.as_str()),
                 RestartFailure::Down => ("what-if-restart.down", ""),
@@ -74,11 +75,11 @@ fn restart_notes(lang: Lang, first: &UndisturbedRun, secrets: &Secrets) -> Vec<S
                 RestartFailure::DataLost => ("what-if-restart.data", ""),
                 RestartFailure::Unsynced(ix) => ("what-if-restart.sync", first.cluster.name(*ix)),
             };
-            text(lang, id, &[("what", secrets.mask(what).into())])
+            text(lang, id, &[("what", secrets.mask(detail).into())])
         };
         let mut parts =
             vec![text(lang, "what-if-restart.node", &[("node", first.cluster.name(*node).into())])];
-        parts.extend(harms.iter().map(sentence));
+        parts.extend(failures.iter().map(sentence));
         notes.push(parts.join(" "));
     }
     let setting = |(name, line): &(String, u32)| {

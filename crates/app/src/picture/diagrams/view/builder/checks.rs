@@ -26,15 +26,15 @@ fn replicas(lang: Lang, design: &Design, plan: &Plan) -> Check {
             .filter(|master| design.nodes[*master].host == design.nodes[node].host)
             .map(|master| (node, master))
     };
-    let shared: Vec<_> = plan.result().into_iter().enumerate().filter_map(beside_master).collect();
-    let (replica, master) = shared.first().copied().unwrap_or_default();
-    let id = match shared.len() {
+    let colocated: Vec<_> = plan.result().into_iter().enumerate().filter_map(beside_master).collect();
+    let (replica, master) = colocated.first().copied().unwrap_or_default();
+    let id = match colocated.len() {
         _ if design.masters().count() == design.nodes.len() => "build-no-replicas",
         0 => "build-apart",
         _ => "build-shared-host",
     };
     let args = [
-        ("count", shared.len().into()),
+        ("count", colocated.len().into()),
         ("replica", plan.nodes[replica].port.as_str().into()),
         ("master", plan.nodes[master].port.as_str().into()),
         ("host", host_name(design.nodes[master].host).into()),
@@ -43,32 +43,32 @@ fn replicas(lang: Lang, design: &Design, plan: &Plan) -> Check {
 }
 
 /// Whether all slots get a master again after losing any one place: a host or a zone.
-fn loss(lang: Lang, plan: &Plan, place: &dyn Fn(usize) -> String, passed: &str) -> Check {
+fn loss(lang: Lang, plan: &Plan, place_of: &dyn Fn(usize) -> String, passed_id: &str) -> Check {
     let (masters, pairs) = (plan.masters(), plan.result());
-    let left =
-        |master: usize| masters.iter().filter(|other| place(**other) != place(master)).count();
+    let surviving_masters =
+        |master: usize| masters.iter().filter(|other| place_of(**other) != place_of(master)).count();
     let has_replica_elsewhere = |master: usize| {
-        (0..pairs.len()).any(|node| pairs[node] == Some(master) && place(node) != place(master))
+        (0..pairs.len()).any(|node| pairs[node] == Some(master) && place_of(node) != place_of(master))
     };
-    let worst = masters.iter().copied().min_by_key(|master| left(*master)).unwrap_or(0);
+    let worst = masters.iter().copied().min_by_key(|master| surviving_masters(*master)).unwrap_or(0);
     let needed = masters.len() / 2 + 1;
     let (id, master) = match masters.iter().find(|master| !has_replica_elsewhere(**master)) {
-        _ if left(worst) < needed => ("build-loses-majority", worst),
+        _ if surviving_masters(worst) < needed => ("build-loses-majority", worst),
         Some(master) if !pairs.contains(&Some(*master)) => ("build-loses-master", *master),
         Some(master) => ("build-loses-shard", *master),
         None => ("build-keeps-majority", worst),
     };
     let args = [
-        ("place", place(master).into()),
+        ("place", place_of(master).into()),
         ("master", plan.nodes[master].port.as_str().into()),
-        ("left", left(master).into()),
+        ("left", surviving_masters(master).into()),
         ("masters", masters.len().into()),
         ("needed", needed.into()),
     ];
     let passes = id == "build-keeps-majority";
     (
         passes,
-        if passes { word(lang, passed) } else { text(lang, "build-fatal-loss", &args) },
+        if passes { word(lang, passed_id) } else { text(lang, "build-fatal-loss", &args) },
         text(lang, id, &args),
     )
 }

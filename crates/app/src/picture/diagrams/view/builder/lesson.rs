@@ -23,7 +23,7 @@ pub(crate) fn draw(
     run: &Run,
     steps: Option<&CreateSteps>,
     part: &PartView,
-    named: &[NamedSlot],
+    named_slots: &[NamedSlot],
     facts: &[[String; 2]],
 ) -> Diagram {
     let Some(steps) = steps else {
@@ -37,10 +37,10 @@ pub(crate) fn draw(
     let on_hosts = |pairs: Pairs, link| on_hosts(&planned, run, part, &pairs, link, facts);
     let (title, diagram) = match step {
         Step::Slots if !part.hides(Detail::Slots) => {
-            ("picture-create-slots", ring(&planned, part, named, true))
+            ("picture-create-slots", ring(&planned, part, named_slots, true))
         }
         Step::Masters | Step::Slots => {
-            ("picture-create-masters", ring(&planned, part, named, false))
+            ("picture-create-masters", ring(&planned, part, named_slots, false))
         }
         _ if part.hides(Detail::Replication) => {
             ("picture-hosts", on_hosts(plan.draft(), Link::Draft))
@@ -72,7 +72,7 @@ fn server(run: &Run, node: &PlannedNode) -> Option<ContainerIx> {
 fn ring(
     planned: &PlanDiagram<'_>,
     part: &PartView,
-    named: &[NamedSlot],
+    named_slots: &[NamedSlot],
     is_filling: bool,
 ) -> Diagram {
     let (frame, pairs) = (planned.frame, planned.plan.result());
@@ -102,7 +102,7 @@ fn ring(
             Diagram { tables: vec![table], ..Diagram::default() }
         }
         (false, _) => {
-            SlotRing { ranges, masters, named, followed: None, is_filling }.draw(frame, (0.0, 0.0))
+            SlotRing { ranges, masters, named: named_slots, followed: None, is_filling }.draw(frame, (0.0, 0.0))
         }
     }
 }
@@ -116,10 +116,10 @@ fn on_hosts(
     facts: &[[String; 2]],
 ) -> Diagram {
     let (mut grid, hosts) = (planned.grid(pairs, link), run.hosts());
-    for (node, own) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {
+    for (node, planned_node) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {
         let host =
-            server(run, own).and_then(|ix| hosts.iter().position(|it| it.servers.contains(&ix)));
-        (node.host, node.row) = (host.unwrap_or(0), usize::from(own.slots.is_none()));
+            server(run, planned_node).and_then(|ix| hosts.iter().position(|it| it.servers.contains(&ix)));
+        (node.host, node.row) = (host.unwrap_or(0), usize::from(planned_node.slots.is_none()));
     }
     let column = |host: Host| GridHost { name: host.name, zone: host.zone, ..GridHost::default() };
     grid.hosts = hosts.into_iter().map(column).collect();

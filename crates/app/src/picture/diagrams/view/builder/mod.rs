@@ -47,8 +47,8 @@ fn column(session: &Session) -> BuildView {
 #[inline(never)]
 fn stage(session: &Session) -> Diagram {
     let (builder, frame) = (&session.tools.builder, frame(session));
-    let own = builder.plan();
-    let plan = builder.steps().map_or(&*own, |steps| &steps.transcript.plan);
+    let layout_plan = builder.plan();
+    let plan = builder.steps().map_or(&*layout_plan, |steps| &steps.transcript.plan);
     let planned = PlanDiagram::new(frame, plan, builder.selected);
     match (session.stage_kind(), builder.steps()) {
         _ if is_bar(session) => slot_map::bar(frame, &planned.ranges(), &planned.marks_by_shard()),

@@ -37,9 +37,9 @@ impl Panel {
             (0..before.len()).filter(|node| before[*node].or(after[*node]).is_some()).collect();
         let mut masters = planned.masters.clone();
         if MAX_DETAILED_NODES < before.len() {
-            let (changed, same): (Vec<usize>, Vec<usize>) =
+            let (changed, unchanged): (Vec<usize>, Vec<usize>) =
                 replicas.iter().partition(|node| before[**node] != after[**node]);
-            replicas = changed.into_iter().chain(same).take(MAX_REPLICAS).collect();
+            replicas = changed.into_iter().chain(unchanged).take(MAX_REPLICAS).collect();
             masters.retain(|master| {
                 replicas.iter().any(|node| [before[*node], after[*node]].contains(&Some(*master)))
             });
@@ -58,7 +58,7 @@ impl Panel {
         let has_notes = 1 < planned.plan.groups().len();
         let is_horizontal =
             count * (node_width + 6.0).max(if has_notes { 80.0 } else { 0.0 }) <= width;
-        let least = if is_horizontal {
+        let min_height = if is_horizontal {
             150.0
         } else {
             HEADER + count * (disc + if has_notes { 20.0 } else { 6.0 })
@@ -66,19 +66,19 @@ impl Panel {
         Panel {
             masters,
             replicas,
-            size: (width, least.max((frame.height - 30.0).min(280.0))),
+            size: (width, min_height.max((frame.height - 30.0).min(280.0))),
             disc,
             is_horizontal,
         }
     }
 
     fn center(&self, left: f64, node: usize) -> Option<Point> {
-        let place = |nodes: &[usize]| {
+        let fraction = |nodes: &[usize]| {
             Some((nodes.iter().position(|own| *own == node)? as f64 + 0.5) / nodes.len() as f64)
         };
-        let (along, across) = place(&self.masters)
+        let (along, across) = fraction(&self.masters)
             .map(|it| (it, 0.22))
-            .or(place(&self.replicas).map(|it| (it, 0.76)))?;
+            .or(fraction(&self.replicas).map(|it| (it, 0.76)))?;
         let (x, y) = if self.is_horizontal { (along, across) } else { (across, along) };
         Some(at(left + self.size.0 * x, HEADER - 6.0 + (self.size.1 - HEADER) * y))
     }

@@ -60,21 +60,21 @@ pub(super) fn hosts(planned: &PlanDiagram<'_>, layout: &ClusterLayout, design: &
 
 /// Why a node has its role.
 fn reason(planned: &PlanDiagram<'_>, layout: &ClusterLayout, node: usize) -> String {
-    let own = &planned.plan.nodes[node];
+    let planned_node = &planned.plan.nodes[node];
     let name = |node: Option<usize>| node.map_or("", |node| &planned.names[node]);
     let is_moved = |node: usize| layout.host_of(node) != layout.first_host(node);
     let nodes = &planned.plan.nodes;
     let is_sibling = |other: &usize| {
-        *other != node && nodes[*other].draft == own.draft && nodes[*other].host == own.host
+        *other != node && nodes[*other].draft == planned_node.draft && nodes[*other].host == planned_node.host
     };
     let sibling = (0..nodes.len()).find(is_sibling);
-    let id = match own.master {
+    let id = match planned_node.master {
         _ if !layout.roles.is_empty() => "build-reason-edited",
-        _ if is_moved(node) || own.master.is_some_and(is_moved) => "build-reason-moved",
+        _ if is_moved(node) || planned_node.master.is_some_and(is_moved) => "build-reason-moved",
         None => "build-reason-master",
         Some(master) if layout.host_of(master) == layout.host_of(node) => "build-reason-same-host",
-        master if master == own.draft => "build-reason-draft",
-        Some(_) if own.draft.is_some_and(|draft| nodes[draft].host == own.host) => {
+        master if master == planned_node.draft => "build-reason-draft",
+        Some(_) if planned_node.draft.is_some_and(|draft| nodes[draft].host == planned_node.host) => {
             "build-reason-swapped"
         }
         Some(_) if sibling.is_some() => "build-reason-sibling",
@@ -82,8 +82,8 @@ fn reason(planned: &PlanDiagram<'_>, layout: &ClusterLayout, node: usize) -> Str
     };
     let args = [
         ("who", name(Some(node)).into()),
-        ("master", name(own.master).into()),
-        ("draft", name(own.draft).into()),
+        ("master", name(planned_node.master).into()),
+        ("draft", name(planned_node.draft).into()),
         ("sibling", name(sibling).into()),
     ];
     text(planned.frame.lang, id, &args)
@@ -121,13 +121,13 @@ pub(super) fn ring(planned: &PlanDiagram<'_>) -> Diagram {
     diagram.shapes.extend(arcs(planned, &layout));
     diagram.shapes.push(label("mid sec", ring.center, word(frame.lang, "state-preview")));
     for node in (0..pairs.len()).filter(|node| layout.representative[*node] == *node) {
-        let (seat, mark) = (layout.positions[node], planned.mark(&pairs, node));
+        let (position, mark) = (layout.positions[node], planned.mark(&pairs, node));
         diagram.shapes.extend(
-            pairs[node].map(|master| line("wire", seat.center, layout.positions[master].center)),
+            pairs[node].map(|master| line("wire", position.center, layout.positions[master].center)),
         );
         // Omit the node if its name would overlap its neighbours'.
-        if mark.width(0.0) <= 2.0 * seat.radius + 16.0 {
-            diagram.targets.push(mark.target(seat.center, 2.0 * seat.radius));
+        if mark.width(0.0) <= 2.0 * position.radius + 16.0 {
+            diagram.targets.push(mark.target(position.center, 2.0 * position.radius));
         }
     }
     diagram.status =
@@ -160,8 +160,8 @@ pub(super) fn allocation(planned: &PlanDiagram<'_>) -> Diagram {
         ..Diagram::default()
     };
     let unpaired = vec![None; planned.plan.nodes.len()];
-    for ((range, master), seat) in ranges.iter().zip(&planned.masters).zip(&layout.positions) {
-        let inside = seat.center.step_to(layout.ring.center, seat.radius + 42.0);
+    for ((range, master), position) in ranges.iter().zip(&planned.masters).zip(&layout.positions) {
+        let inside = position.center.step_to(layout.ring.center, position.radius + 42.0);
         let count = [("count", with_separators(usize::from(range.last - range.first) + 1).into())];
         diagram.shapes.extend([
             label("mid b", inside, format!("{}–{}", range.first, range.last)),
@@ -173,7 +173,7 @@ pub(super) fn allocation(planned: &PlanDiagram<'_>) -> Diagram {
         ]);
         diagram
             .targets
-            .push(planned.mark(&unpaired, *master).target(seat.center, 2.0 * seat.radius));
+            .push(planned.mark(&unpaired, *master).target(position.center, 2.0 * position.radius));
     }
     diagram
 }

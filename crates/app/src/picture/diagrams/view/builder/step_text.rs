@@ -51,6 +51,7 @@ pub(super) fn draw(session: &Session, steps: &CreateSteps) -> CreateStepView {
     }
 }
 
+/// The ID of the lesson that explains a step.
 fn lesson(step: Step) -> &'static str {
     match step {
         Step::Slots => "slot-allocation",
@@ -60,8 +61,8 @@ fn lesson(step: Step) -> &'static str {
 }
 
 fn list(names: &[String], nodes: &[usize]) -> Arg {
-    let named: Vec<&str> = nodes.iter().take(MAX_NAMED).map(|node| names[*node].as_str()).collect();
-    (named.join(", ") + if MAX_NAMED < nodes.len() { ", …" } else { "" }).into()
+    let listed: Vec<&str> = nodes.iter().take(MAX_NAMED).map(|node| names[*node].as_str()).collect();
+    (listed.join(", ") + if MAX_NAMED < nodes.len() { ", …" } else { "" }).into()
 }
 
 fn texts(steps: &CreateSteps, selected: Option<usize>) -> Texts {
@@ -119,21 +120,22 @@ fn failure_cause(lines: &[Line]) -> &'static str {
 
 /// Chooses the message about which masters get the leftover slots, and adds its arguments.
 fn remainder(plan: &Plan, names: &[String], args: &mut Vec<(&'static str, Arg)>) -> &'static str {
-    let (masters, all) = (plan.masters(), usize::from(Slot::COUNT));
-    let each = all / masters.len();
+    let (masters, slot_count) = (plan.masters(), usize::from(Slot::COUNT));
+    let per_master = slot_count / masters.len();
     let is_larger = |node: &usize| {
-        plan.nodes[*node].slots.is_some_and(|(first, last)| each <= (last - first) as usize)
+        plan.nodes[*node].slots.is_some_and(|(first, last)| per_master <= (last - first) as usize)
     };
     let larger: Vec<usize> = masters.iter().copied().filter(is_larger).collect();
     args.extend([
-        ("each", with_separators(each).into()),
-        ("exact", format!("{:.2}", all as f64 / masters.len() as f64).into()),
-        ("left", (all % masters.len()).into()),
+        ("each", with_separators(per_master).into()),
+        ("exact", format!("{:.2}", slot_count as f64 / masters.len() as f64).into()),
+        ("left", (slot_count % masters.len()).into()),
         ("larger", list(names, &larger)),
     ]);
     if larger.is_empty() { "create-slots.even" } else { "create-slots.remainder" }
 }
 
+/// The message IDs of the anti-affinity step's title and paragraphs. Adds their arguments to `args`.
 fn affinity(
     steps: &CreateSteps,
     names: &[String],
@@ -224,7 +226,7 @@ fn buttons(lang: Lang, steps: &CreateSteps) -> Vec<Button> {
 
 /// The step's lines, and in the anti-affinity step the draft and final lines of one master's replicas.
 fn lines(steps: &CreateSteps, selected: Option<usize>) -> Vec<OutputLine> {
-    let (all, step) = (&steps.transcript.lines, steps.step as usize);
+    let (all_lines, step) = (&steps.transcript.lines, steps.step as usize);
     let change = steps.transcript.plan.change(selected).filter(|_| steps.step == Step::Affinity);
     let line = |(index, line): (usize, &Line)| {
         let is_about = |node: Option<usize>| node.is_some() && line.nodes.first().copied() == node;
@@ -250,12 +252,12 @@ fn lines(steps: &CreateSteps, selected: Option<usize>) -> Vec<OutputLine> {
             (line.step.is_none(), "unknown"),
         ];
         let class: Vec<&str> =
-            classes.into_iter().filter_map(|(is, class)| is.then_some(class)).collect();
+            classes.into_iter().filter_map(|(applies, class)| applies.then_some(class)).collect();
         (steps.has_all_lines || is_current || is_changed).then(|| OutputLine {
             index,
             text: line.text.clone(),
             class: class.join(" "),
         })
     };
-    all.iter().enumerate().filter_map(line).collect()
+    all_lines.iter().enumerate().filter_map(line).collect()
 }

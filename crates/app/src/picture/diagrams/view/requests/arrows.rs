@@ -52,6 +52,7 @@ pub(super) fn labels(scene: &Scene, hop: &Hop) -> (Style, String, String) {
     )
 }
 
+/// A filled arrowhead with its tip at `to`.
 fn head(class: &str, from: Point, to: Point, size: f64) -> Shape {
     let base = to.step_to(from, size);
     let (x, y) = ((to.y - base.y) * 0.55, (base.x - to.x) * 0.55);
@@ -165,14 +166,14 @@ pub(super) fn migration_labels(scene: &Scene) -> Option<(String, String)> {
 
 /// The label that lists the nodes which the client can or cannot reach, or `None` if it reaches all.
 pub(super) fn partition_label(scene: &Scene) -> Option<String> {
-    let (far, mut near): (Vec<_>, Vec<_>) = scene.nodes().partition(|it| scene.is_unreachable(*it));
-    near.retain(|it| scene.keyspace(*it).is_some() && !scene.is_frozen(*it));
-    let (id, nodes) = if (1..far.len()).contains(&near.len()) {
-        ("requests-reaches", &near)
+    let (unreachable, mut reachable): (Vec<_>, Vec<_>) = scene.nodes().partition(|it| scene.is_unreachable(*it));
+    reachable.retain(|it| scene.keyspace(*it).is_some() && !scene.is_frozen(*it));
+    let (id, nodes) = if (1..unreachable.len()).contains(&reachable.len()) {
+        ("requests-reaches", &reachable)
     } else {
-        ("requests-misses", &far)
+        ("requests-misses", &unreachable)
     };
-    (!far.is_empty()).then(|| scene.text(id, &[("names", scene.names(nodes).into())]))
+    (!unreachable.is_empty()).then(|| scene.text(id, &[("names", scene.names(nodes).into())]))
 }
 
 /// A partition line around each card that the client cannot reach.

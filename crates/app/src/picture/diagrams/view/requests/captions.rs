@@ -27,24 +27,24 @@ fn message(scene: &Scene, hop: &Hop) -> &'static str {
     operation.map_or("hop-send", |it| hop.message(it, has_map))
 }
 
-/// Formats a hop's heading if `part` is empty, and otherwise that attribute of its message, such as `.says`.
-pub(super) fn phrase(scene: &Scene, hop: &Hop, part: &str) -> String {
+/// Formats a hop's heading if `attribute` is empty, and otherwise that attribute of its message, such as `.says`.
+pub(super) fn phrase(scene: &Scene, hop: &Hop, attribute: &str) -> String {
     let Some(operation) = scene.operation else { return String::new() };
     // The explanations mention slots, replicas and later events, which a lesson may not want to reveal yet.
     let has_replicas = || scene.nodes().any(|node| scene.role(node).0.is_some());
-    let is_early = scene.cluster.frame.is_lesson
+    let reveals_too_much = scene.cluster.frame.is_lesson
         && (hop.kind == HopKind::NotReplicated
             || message(scene, hop) == "hop-written" && !has_replicas());
     // MIGRATE moves keys, although the history does not count it as a write.
     let is_migrate =
         operation.command.first().is_some_and(|it| it.eq_ignore_ascii_case(b"migrate"));
-    if part == ".says" && is_migrate && message(scene, hop) == "hop-reply" {
+    if attribute == ".says" && is_migrate && message(scene, hop) == "hop-reply" {
         return String::new();
     }
-    if part == ".says" && (scene.hides(Detail::Slots) || scene.state.is_question_open || is_early) {
+    if attribute == ".says" && (scene.hides(Detail::Slots) || scene.state.is_question_open || reveals_too_much) {
         return String::new();
     }
-    formatted(scene, operation, hop, &format!("{}{part}", message(scene, hop)))
+    formatted(scene, operation, hop, &format!("{}{attribute}", message(scene, hop)))
 }
 
 fn formatted(scene: &Scene, operation: &Operation, hop: &Hop, id: &str) -> String {

@@ -79,25 +79,25 @@ impl Call {
 
 /// The calls to list: the application's last failed call, if it was recent, and the followed call.
 fn calls(scene: &Scene) -> Vec<Call> {
-    let Some((then, now)) = scene.operation_at_hop().zip(scene.operation) else {
+    let Some((at_hop, latest)) = scene.operation_at_hop().zip(scene.operation) else {
         return Vec::new();
     };
-    let earlier = scene.state.index.calls(scene.world.history()).find(|it| {
+    let earlier_failure = scene.state.index.calls(scene.world.history()).find(|it| {
         let went_wrong = matches!(it.outcome, Outcome::Rejected | Outcome::Unknown)
             || it.is_duplicated()
             || it.lost_at().is_some();
-        it.client == then.client && it.id < then.id && went_wrong
+        it.client == at_hop.client && it.id < at_hop.id && went_wrong
     });
-    let mut call = Call::new(scene, then);
+    let mut call = Call::new(scene, at_hop);
     // At a reply's hop the world is shown as the reply is sent, so the call is still pending there. Show its final
     // result instead.
     let is_answered = scene.shown_hops().iter().any(|hop| hop.kind == HopKind::Reply);
-    if is_answered && then.outcome == Outcome::Waiting && now.outcome == Outcome::Acknowledged {
-        let id = if then.is_duplicated() { "requests-duplicated" } else { "requests-succeeded" };
-        let outcome = scene.text_with_count(id, then.times_applied());
-        call = Call { outcome, is_failure: then.is_duplicated(), ..Call::new(scene, now) };
+    if is_answered && at_hop.outcome == Outcome::Waiting && latest.outcome == Outcome::Acknowledged {
+        let id = if at_hop.is_duplicated() { "requests-duplicated" } else { "requests-succeeded" };
+        let outcome = scene.text_with_count(id, at_hop.times_applied());
+        call = Call { outcome, is_failure: at_hop.is_duplicated(), ..Call::new(scene, latest) };
     }
-    earlier
+    earlier_failure
         .filter(|_| !call.is_failure)
         .map(|it| Call::new(scene, it))
         .into_iter()
@@ -191,9 +191,9 @@ fn map_table(scene: &Scene, out: &mut Drawing, mut rows: Vec<MapRow>, body: &mut
     out.left(HEADING, header, &scene.word("requests-column-slots"));
     out.centered(HEADING, cached.inset(-16.0, 0.0), &scene.word("requests-cached"));
     out.centered(HEADING, owner.inset(-12.0, 0.0), &scene.word("requests-true"));
-    let room = |lines: f64| (((body.h - lines * LINE) / MAP_ROW) as usize).clamp(1, MAX_RANGES);
-    let max = if rows.len() <= room(0.0) { rows.len() } else { room(2.0) };
-    let rest = slot_map::fold(scene, &mut rows, max);
+    let rows_that_fit = |lines: f64| (((body.h - lines * LINE) / MAP_ROW) as usize).clamp(1, MAX_RANGES);
+    let max = if rows.len() <= rows_that_fit(0.0) { rows.len() } else { rows_that_fit(2.0) };
+    let folded_note = slot_map::fold(scene, &mut rows, max);
     let pitch = ((body.h - 3.0 * LINE) / rows.len() as f64).clamp(MAP_ROW, 34.0);
     for row in &rows {
         let area = body.split_top(pitch);
@@ -201,7 +201,7 @@ fn map_table(scene: &Scene, out: &mut Drawing, mut rows: Vec<MapRow>, body: &mut
         out.left(if row.is_followed { STRONG_CODE } else { (CODE.0, "sec") }, area, &row.slots);
         entries(scene, out, row, area.starting_at(left));
     }
-    rest.iter().for_each(|it| out.left(HEADING, body.split_top(LINE), it));
+    folded_note.iter().for_each(|it| out.left(HEADING, body.split_top(LINE), it));
 }
 
 fn highlight(out: &mut Drawing, row: &MapRow, area: Rect) {
@@ -238,7 +238,7 @@ fn entries(scene: &Scene, out: &mut Drawing, row: &MapRow, area: Rect) {
 
 /// Draws the flat card, which goes above the shards, and returns its area.
 pub(super) fn draw_flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
-    let (layer, mut body) = (out.shapes.len(), area.inset(10.0, 2.0));
+    let (first_shape, mut body) = (out.shapes.len(), area.inset(10.0, 2.0));
     let ((kind, name), (key, slot)) = (title(scene), hash(scene).unwrap_or_default());
     let header = body.split_top(24.0);
     let name = if name.is_empty() || scene.cluster.frame.is_lesson && scene.client.is_none() {
@@ -253,7 +253,7 @@ pub(super) fn draw_flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     if rows.is_empty() && !is_lesson {
         out.left(HEADING, body.split_top(LINE), &first);
     } else if !rows.is_empty() {
-        let rest = slot_map::fold(scene, &mut rows, ((body.w / 104.0) as usize).min(MAX_RANGES));
+        let folded_note = slot_map::fold(scene, &mut rows, ((body.w / 104.0) as usize).min(MAX_RANGES));
         let (cells, w) = (body.split_top(42.0), body.w / rows.len() as f64);
         for (index, row) in rows.iter().enumerate() {
             let mut cell = Rect { x: cells.x + index as f64 * w, w, ..cells }.inset(2.0, 0.0);
@@ -267,7 +267,7 @@ pub(super) fn draw_flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
             entries(scene, out, row, cell.split_top(20.0).inset(4.0, 0.0));
         }
         let legend = format!("{} / {}", scene.word("requests-cached"), scene.word("requests-true"));
-        out.pair(body.split_top(18.0), (NOTE, &legend), (NOTE, &rest.unwrap_or(second)));
+        out.pair(body.split_top(18.0), (NOTE, &legend), (NOTE, &folded_note.unwrap_or(second)));
     }
     // Space for a result is kept from the first hop on, so that the nodes stay in place.
     let result = scene.operation.filter(|_| !is_lesson).map(|it| Call::new(scene, it));
@@ -278,6 +278,6 @@ pub(super) fn draw_flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
         call.draw(out, body.split_top(height));
     }
     let card = Rect { h: body.y.max(reserved) + 10.0 - area.y, ..area };
-    out.shapes.insert(layer, card.shape("client-card", 12.0));
+    out.shapes.insert(first_shape, card.shape("client-card", 12.0));
     card
 }

@@ -113,19 +113,19 @@ impl Drawing {
 }
 
 /// Wraps a text into at most two lines.
-pub(super) fn wrapped(text: &str, face: Typeface, max: f64) -> Vec<&str> {
-    lines(text, face, max, 2)
+pub(super) fn wrapped(text: &str, face: Typeface, max_width: f64) -> Vec<&str> {
+    lines(text, face, max_width, 2)
 }
 
 /// Wraps a text into at most `count` lines, breaking between words or else before the port of an address.
-pub(super) fn lines(mut text: &str, face: Typeface, max: f64, count: usize) -> Vec<&str> {
+pub(super) fn lines(mut text: &str, face: Typeface, max_width: f64, count: usize) -> Vec<&str> {
     let mut lines = Vec::new();
-    while lines.len() + 1 < count && max < width(text, face) {
-        let last = |sign: char| {
+    while lines.len() + 1 < count && max_width < width(text, face) {
+        let last_break = |sign: char| {
             let breaks = text.match_indices(sign).map(|(at, _)| at).filter(|at| 0 < *at);
-            breaks.take_while(|at| width(&text[..*at], face) <= max).last()
+            breaks.take_while(|at| width(&text[..*at], face) <= max_width).last()
         };
-        let Some(at) = last(' ').or_else(|| last(':')) else { break };
+        let Some(at) = last_break(' ').or_else(|| last_break(':')) else { break };
         lines.push(&text[..at]);
         text = text[at..].trim_start();
     }

@@ -75,38 +75,38 @@ fn holds_request(scene: &Scene, nodes: &[ContainerIx]) -> bool {
 fn draw_wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect) -> Option<f64> {
     holds_request(scene, &shards.iter().flat_map(cards).collect::<Vec<_>>()).then_some(())?;
     let (count, has_pair) = (shards.len() as f64, shards.iter().any(is_paired));
-    let least = |small: f64| {
-        (count - 1.0) * (small + GAP) + if has_pair { SMALL_SHARD + 60.0 } else { small }
+    let min_height = |small_height: f64| {
+        (count - 1.0) * (small_height + GAP) + if has_pair { SMALL_SHARD + 60.0 } else { small_height }
     };
     // On a low stage the other shards show no key.
-    let small =
-        if least(SMALL_SHARD) + KEY_ROW <= area.h { SMALL_SHARD } else { SMALL_SHARD - KEY_ROW };
-    area.h = area.h.clamp(least(small), count * MAX_SHARD);
+    let small_height =
+        if min_height(SMALL_SHARD) + KEY_ROW <= area.h { SMALL_SHARD } else { SMALL_SHARD - KEY_ROW };
+    area.h = area.h.clamp(min_height(small_height), count * MAX_SHARD);
     let client_width = if scene.client.is_some() { 238.0 } else { 176.0 };
     let client = Rect { w: client_width, ..area };
     client_card::draw_tall(scene, out, client);
     let mut column = area.starting_at(area.right() - 0.48 * area.w);
-    let w = if shards.iter().any(|shard| !shard.replicas.is_empty()) {
+    let card_width = if shards.iter().any(|shard| !shard.replicas.is_empty()) {
         (column.w - 20.0 - LINK) * if has_pair { 0.5 } else { 0.64 }
     } else {
         column.w - 20.0
     };
-    let (layer, mut bands) = (out.shapes.len(), Vec::new());
+    let (first_shape, mut bands) = (out.shapes.len(), Vec::new());
     for shard in shards {
         let band = column.split_top(match (has_pair, is_paired(shard)) {
-            (true, true) => area.h - (count - 1.0) * (small + GAP),
-            (true, false) => small,
+            (true, true) => area.h - (count - 1.0) * (small_height + GAP),
+            (true, false) => small_height,
             (false, _) => (area.h + GAP) / count - GAP,
         });
         column.split_top(GAP);
-        wide_shard(scene, out, shard, (band, w), client);
+        wide_shard(scene, out, shard, (band, card_width), client);
         bands.push((shard, band));
     }
     if arrows::partition_label(scene).is_some() {
         let row = Rect { x: client.right(), w: column.x - client.right() - 14.0, h: LINE, ..area };
         out.right(WARNING, row, &scene.word("picture-partition"));
-        match horizontal::partition_line(scene, &bands, w) {
-            Some(line) => out.shapes.insert(layer, line),
+        match horizontal::partition_line(scene, &bands, card_width) {
+            Some(line) => out.shapes.insert(first_shape, line),
             None => arrows::enclose_unreachable(scene, out),
         }
     }
@@ -115,11 +115,11 @@ fn draw_wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect)
         && let Some((_, band)) = bands.iter().rfind(|it| [source, target].contains(&it.0.master))
     {
         // The label goes beside the arrow, which is at the right end of the cards.
-        let (row, x) = (Rect { h: TITLE, ..*band }, band.x + w - 18.0);
-        if w < 0.7 * band.w {
+        let (row, x) = (Rect { h: TITLE, ..*band }, band.x + card_width - 18.0);
+        if card_width < 0.7 * band.w {
             out.left((HEADING.0, ""), row.starting_at(x + 12.0), &title)
         } else {
-            out.right((HEADING.0, ""), Rect { w: w - 30.0, ..row }, &title)
+            out.right((HEADING.0, ""), Rect { w: card_width - 30.0, ..row }, &title)
         }
     }
     arrows::other_hops(scene, out, client);
@@ -153,9 +153,9 @@ fn wide_shard(
         }
         node_card::card(scene, out, partner, right);
         // Arrows to the second card pass below the first.
-        let count = |node| arrows::hops_between(scene, Some(node)).len() as f64;
-        if 0.0 < count(partner) {
-            card.h = (right.h - 34.0 * count(partner).max(2.0) - 6.0).max(SMALL_CARD);
+        let hop_count = |node| arrows::hops_between(scene, Some(node)).len() as f64;
+        if 0.0 < hop_count(partner) {
+            card.h = (right.h - 34.0 * hop_count(partner).max(2.0) - 6.0).max(SMALL_CARD);
             right.split_top(card.h + 6.0);
             horizontal::draw_arrows(scene, out, Some(partner), client, right);
         }
@@ -215,8 +215,8 @@ fn draw_narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rec
     let has_footer = SMALL_CARD + KEY_ROW + LINE <= area.h
         || partition.is_some()
         || !has_keys_in_one_slot(scene, &nodes);
-    let (least, footer) = if has_footer { (SMALL_CARD, LINE) } else { (SMALL_CARD + KEY_ROW, 0.0) };
-    let row = area.split_top((area.h - LINE).clamp(least, SMALL_CARD + 5.0 * KEY_ROW));
+    let (min_height, footer) = if has_footer { (SMALL_CARD, LINE) } else { (SMALL_CARD + KEY_ROW, 0.0) };
+    let row = area.split_top((area.h - LINE).clamp(min_height, SMALL_CARD + 5.0 * KEY_ROW));
     let (footer, gap) = (area.split_top(footer), if nodes.len() < MAX_OPEN { 24.0 } else { 6.0 });
     let pitch = (row.w + gap) / nodes.len() as f64;
     let footer = Rect { y: footer.y + 4.0, ..footer };
@@ -232,10 +232,10 @@ fn draw_narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rec
                 &shard.title(scene),
             );
         }
-        if let Some(&before) =
+        if let Some(&previous) =
             nodes[..nth].last().filter(|it| scene.shard_of(**it) == scene.shard_of(node))
         {
-            arrows::link(scene, out, (before, node), at(card.x - gap, card.y + 26.0), gap);
+            arrows::link(scene, out, (previous, node), at(card.x - gap, card.y + 26.0), gap);
         }
     }
     match (partition, migration.filter(|_| has_footer)) {

@@ -45,10 +45,10 @@ impl<'a> Layout<'a> {
     /// The most detailed layout that fits.
     fn new(scene: &'a Scene<'a>, height: f64) -> Layout<'a> {
         use Folding::{Cards, Count, Lines};
-        let lowest = TITLE + HEADER + 4.0 + KEY_ROW + PADDING + GAP;
-        let idle = if MAX_OPEN as f64 * lowest <= height + GAP { MAX_OPEN } else { 1 };
+        let min_shard_height = TITLE + HEADER + 4.0 + KEY_ROW + PADDING + GAP;
+        let open_if_idle = if MAX_OPEN as f64 * min_shard_height <= height + GAP { MAX_OPEN } else { 1 };
         let mut layout =
-            Layout { scene, shards: shards::of(scene, idle), folding: Count, extra_rows: 0 };
+            Layout { scene, shards: shards::of(scene, open_if_idle), folding: Count, extra_rows: 0 };
         let candidates = [
             (Cards, 3),
             (Cards, 2),
@@ -62,12 +62,12 @@ impl<'a> Layout<'a> {
             (Count, 1),
             (Count, 0),
         ];
-        let folded = layout.shards.iter().filter(|it| !it.is_open()).count();
+        let folded_count = layout.shards.iter().filter(|it| !it.is_open()).count();
         for (folding, extra_rows) in candidates {
             let is_allowed = match folding {
                 Cards => layout.shards.len() <= MAX_OPEN,
                 Lines => layout.shards.len() <= MAX_LISTED,
-                Count => 1 < folded,
+                Count => 1 < folded_count,
             };
             if is_allowed {
                 (layout.folding, layout.extra_rows) = (folding, extra_rows);
@@ -154,7 +154,7 @@ impl<'a> Layout<'a> {
         }
         let mut body = band.inset(10.0, 0.0);
         out.left(HEADING, body.split_top(TITLE).inset(3.0, 0.0), &shard.title(scene));
-        let beside = |out: &mut Drawing,
+        let draw_beside = |out: &mut Drawing,
                       node,
                       partner: Option<ContainerIx>,
                       others: &[ContainerIx],
@@ -178,7 +178,7 @@ impl<'a> Layout<'a> {
         if !shard.is_open() {
             let row = body.split_top(HEADER + 2.0);
             node_card::small_card(scene, out, shard.master, Rect { w, ..row });
-            beside(out, shard.master, None, &shard.replicas, row);
+            draw_beside(out, shard.master, None, &shard.replicas, row);
         }
         for group in &shard.groups {
             let row = Rect {
@@ -186,7 +186,7 @@ impl<'a> Layout<'a> {
                 ..body.split_top(self.group_height(group) + STACK)
             };
             node_card::card(scene, out, group.node, Rect { w, ..row });
-            beside(out, group.node, group.partner, &group.others, row);
+            draw_beside(out, group.node, group.partner, &group.others, row);
         }
     }
 }
@@ -260,15 +260,15 @@ pub(super) fn partition_line(
     bands: &[(&Shard, Rect)],
     card_width: f64,
 ) -> Option<Shape> {
-    let is_far = |node| scene.is_unreachable(node);
+    let is_unreachable = |node| scene.is_unreachable(node);
     let mut corners = Vec::new();
     for (shard, band) in bands {
         let is_left = |node| shard.groups.iter().any(|it| it.node == node);
-        let x = if shard.nodes().all(is_far) {
+        let x = if shard.nodes().all(is_unreachable) {
             band.x - 6.0
-        } else if !shard.nodes().any(is_far) {
+        } else if !shard.nodes().any(is_unreachable) {
             band.right() + 2.0
-        } else if shard.nodes().all(|it| is_far(it) != is_left(it)) {
+        } else if shard.nodes().all(|it| is_unreachable(it) != is_left(it)) {
             band.x + 10.0 + card_width + LINK / 2.0
         } else {
             return None;

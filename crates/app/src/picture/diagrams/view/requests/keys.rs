@@ -45,21 +45,21 @@ pub(super) fn summary(
 /// Chooses up to `max` keys for a node, in this order: the followed key, other keys of its slot, recently written keys,
 /// any others.
 pub(super) fn rows(scene: &Scene, node: ContainerIx, max: usize) -> Vec<KeyRow> {
-    let Some(own) = scene.keyspace(node) else { return Vec::new() };
+    let Some(keyspace) = scene.keyspace(node) else { return Vec::new() };
     let master = scene.shard_of(node);
     let migration = scene.migration().filter(|(source, target)| [*source, *target].contains(&node));
     let is_known = !scene.hides(Detail::Slots) && !scene.hides(Detail::Result);
     let is_expected = is_known && (migration.is_some() || scene.owner() == Some(master));
-    let followed = scene.key.clone().filter(|key| is_expected || own.get(key).is_some());
+    let followed = scene.key.clone().filter(|key| is_expected || keyspace.get(key).is_some());
     let holders = migration.map_or([node, master], <[_; 2]>::from);
     let in_slot = holders.into_iter().filter_map(|it| scene.keyspace(it).zip(scene.slot));
     let in_slot = in_slot.flat_map(|(keys, slot)| keys.slot_keys(slot).take(MAX_KEYS)).cloned();
     let writes = |ix| scene.state.index.writes_of(ix, scene.world.history()).take(RECENT_WRITES);
-    let exists = |key: &Bytes| own.get(key).or_else(|| scene.keyspace(master)?.get(key)).is_some();
+    let exists = |key: &Bytes| keyspace.get(key).or_else(|| scene.keyspace(master)?.get(key)).is_some();
     let written = writes(node).chain(writes(master)).flat_map(Operation::keys).filter(exists);
-    let any = own.entries().map(|(key, _)| key.clone());
+    let all_keys = keyspace.entries().map(|(key, _)| key.clone());
     let mut rows: Vec<KeyRow> = Vec::new();
-    for key in followed.into_iter().chain(in_slot).chain(written).chain(any) {
+    for key in followed.into_iter().chain(in_slot).chain(written).chain(all_keys) {
         if rows.len() == max {
             break;
         }
@@ -72,19 +72,19 @@ pub(super) fn rows(scene: &Scene, node: ContainerIx, max: usize) -> Vec<KeyRow> 
 
 fn row(scene: &Scene, node: ContainerIx, master: ContainerIx, key: Bytes) -> KeyRow {
     let has_key = |ix| scene.keyspace(ix).is_some_and(|it| it.get(&key).is_some());
-    let absence = match scene.migration() {
+    let absence_id = match scene.migration() {
         Some((source, target)) if node == source && has_key(target) => "requests-moved-out",
         Some((source, target)) if node == target && has_key(source) => "requests-not-moved",
         _ => "requests-no-such-key",
     };
-    let both = scene
+    let keyspaces = scene
         .keyspace(node)
         .zip(scene.keyspace(master))
         .filter(|_| scene.has_diverged(node, master) && !scene.state.is_question_open);
     KeyRow {
-        value: summary(scene, scene.world, node, &key).unwrap_or_else(|| scene.word(absence)),
+        value: summary(scene, scene.world, node, &key).unwrap_or_else(|| scene.word(absence_id)),
         exists: has_key(node),
-        differs: both.is_some_and(|(own, other)| !own.same_value(other, &key)),
+        differs: keyspaces.is_some_and(|(node_keys, master_keys)| !node_keys.same_value(master_keys, &key)),
         key,
     }
 }

@@ -21,9 +21,9 @@ const FILTERS: [(RequestFilter, &str); 3] = [
 pub(super) fn draw(scene: &Scene, list: &List) -> SearchList {
     let mut view = SearchList::default();
     let (id, node, key) = match &list.subject {
-        Subject::Requests(chosen) => {
+        Subject::Requests(active_filter) => {
             let choice = |(filter, id)| Button {
-                is_on: filter == *chosen,
+                is_on: filter == *active_filter,
                 ..scene.choice(id, RequestsMessage::ListRequests(filter))
             };
             view.filters = FILTERS.map(choice).into();

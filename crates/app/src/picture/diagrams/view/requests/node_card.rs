@@ -56,9 +56,9 @@ pub(super) fn describe(scene: &Scene, node: ContainerIx) -> (String, String, boo
         return (role, scene.word(id), true);
     }
     if claim.is_some()
-        && let answer @ SlotStatus::Refused(_) = scene.world.local_slot_status(node)
+        && let status @ SlotStatus::Refused(_) = scene.world.local_slot_status(node)
     {
-        let id = if answer.is_read_only() { "master-read-only" } else { "picture-rejects" };
+        let id = if status.is_read_only() { "master-read-only" } else { "picture-rejects" };
         return (role, scene.word(id), true);
     }
     let cluster = scene.world.node(node).map(|it| it.cluster());
@@ -176,20 +176,20 @@ fn lost_row(scene: &Scene, out: &mut Drawing, node: ContainerIx, value: &str, ar
 fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect) -> Option<usize> {
     let total = scene.keyspace(node)?.len();
     let lost = keys::lost_value(scene, node);
-    let room = ((body.h / KEY_ROW) as usize).saturating_sub(usize::from(lost.is_some())).max(1);
+    let capacity = ((body.h / KEY_ROW) as usize).saturating_sub(usize::from(lost.is_some())).max(1);
     // A lesson has no key list to open, so it fills the card with keys.
     let is_lesson = scene.cluster.frame.is_lesson;
-    let columns = if is_lesson && room < total && 280.0 <= body.w { 2 } else { 1 };
-    let room = room * columns;
-    let mut rows = keys::rows(scene, node, if is_lesson { room } else { room.min(MAX_KEYS) });
+    let columns = if is_lesson && capacity < total && 280.0 <= body.w { 2 } else { 1 };
+    let capacity = capacity * columns;
+    let mut rows = keys::rows(scene, node, if is_lesson { capacity } else { capacity.min(MAX_KEYS) });
     let hidden = |rows: &[KeyRow]| total - rows.iter().filter(|row| row.exists).count();
-    if 0 < hidden(&rows) && rows.len() == room && 1 < room && !is_lesson {
+    if 0 < hidden(&rows) && rows.len() == capacity && 1 < capacity && !is_lesson {
         rows.pop();
     }
     // The only key of a card gets the space of two.
     let is_large = rows.len() == 1
         && hidden(&rows) == 0
-        && 1 < room
+        && 1 < capacity
         && Some(&rows[0].key) == scene.key.as_ref();
     for cells in rows.chunks(columns) {
         let area = body.split_top(if is_large { 2.0 * KEY_ROW } else { KEY_ROW });
@@ -322,9 +322,9 @@ pub(super) fn discs(scene: &Scene, out: &mut Drawing, nodes: &[ContainerIx], mut
 /// Draws a collapsed shard on one line.
 pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: Rect) {
     let rest = disc(scene, out, shard.master, row.inset(10.0, 0.0), 18.0);
-    let troubled = shard.nodes().find_map(|it| Some((it, fault_message(scene, it)?.0)));
+    let faulty = shard.nodes().find_map(|it| Some((it, fault_message(scene, it)?.0)));
     let (title, count) = (shard.title(scene), key_count(scene, shard.master));
-    let note = match troubled {
+    let note = match faulty {
         Some((node, id)) => format!("{} {}", scene.name(node), scene.word(id)),
         None if shard.replicas.is_empty() => count.clone(),
         None => format!(
@@ -339,8 +339,8 @@ pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: R
         ),
     };
     let fits = width(&title, HEADING.0) + width(&note, NOTE.0) + 4.0 <= rest.w;
-    let note = if fits || troubled.is_some() { note } else { count };
-    out.pair(rest, (HEADING, &title), (if troubled.is_some() { WARNING } else { NOTE }, &note));
+    let note = if fits || faulty.is_some() { note } else { count };
+    out.pair(rest, (HEADING, &title), (if faulty.is_some() { WARNING } else { NOTE }, &note));
     if scene.keyspace(shard.master).is_some_and(|it| !it.is_empty()) {
         out.button(rest, format!("{title}: {note}"), RequestsMessage::ListKeys(shard.master));
     }
@@ -348,15 +348,15 @@ pub(super) fn shard_line(scene: &Scene, out: &mut Drawing, shard: &Shard, row: R
 
 /// Draws one row with the number of collapsed shards.
 pub(super) fn shard_count(scene: &Scene, out: &mut Drawing, folded: &[&Shard], row: Rect) {
-    let troubled = folded
+    let faulty_count = folded
         .iter()
         .flat_map(|it| it.nodes())
         .filter(|it| fault_message(scene, *it).is_some())
         .count();
-    let warning = if troubled == 0 {
+    let warning = if faulty_count == 0 {
         String::new()
     } else {
-        scene.text_with_count("requests-unavailable", troubled)
+        scene.text_with_count("requests-unavailable", faulty_count)
     };
     out.rect("shard-band sh-none", row, 10.0);
     out.pair(

@@ -41,9 +41,9 @@ impl<'a> Scene<'a> {
         let run = cluster.run;
         let (world, operation) = (state.world(run), state.operation(run));
         let keys = operation.map(Operation::keys);
-        let named =
+        let followed_key =
             state.index.key.clone().filter(|key| keys.as_ref().is_none_or(|it| it.contains(key)));
-        let key = named.or_else(|| keys?.into_iter().next());
+        let key = followed_key.or_else(|| keys?.into_iter().next());
         Scene {
             cluster,
             state,
@@ -100,6 +100,7 @@ impl<'a> Scene<'a> {
         self.service.spans.iter().any(|span| span.owner == Some(node))
     }
 
+    /// The master of a node, if it is a replica, and the first slot that it claims.
     pub(super) fn role(&self, node: ContainerIx) -> (Option<ContainerIx>, Option<Slot>) {
         role_of(self.world, node)
     }
@@ -125,7 +126,7 @@ impl<'a> Scene<'a> {
     /// Whether two running nodes have applied different writes.
     pub(super) fn has_diverged(&self, node: ContainerIx, master: ContainerIx) -> bool {
         let version = |ix| self.keyspace(ix).map(|it| (it.writes().last(), it.len()));
-        version(node).zip(version(master)).is_some_and(|(own, other)| own != other)
+        version(node).zip(version(master)).is_some_and(|(of_node, of_master)| of_node != of_master)
     }
 
     pub(super) fn is_frozen(&self, node: ContainerIx) -> bool {
@@ -146,9 +147,9 @@ impl<'a> Scene<'a> {
 
     /// Whether network rules separate two nodes.
     pub(super) fn is_blocked(&self, a: ContainerIx, b: ContainerIx) -> bool {
-        let places = || self.cluster.index(a).zip(self.cluster.index(b));
+        let indexes = || self.cluster.index(a).zip(self.cluster.index(b));
         !self.blocked_links.rules.is_empty()
-            && places().is_some_and(|(a, b)| {
+            && indexes().is_some_and(|(a, b)| {
                 self.blocked_links.blocks(a, b) || self.blocked_links.blocks(b, a)
             })
     }
@@ -165,7 +166,7 @@ impl<'a> Scene<'a> {
     }
 
     pub(super) fn hue(&self, node: ContainerIx) -> &'static str {
-        hue(self.cluster.index(node).and_then(|place| self.cluster.shards[place]))
+        hue(self.cluster.index(node).and_then(|position| self.cluster.shards[position]))
     }
 
     pub(super) fn name(&self, node: ContainerIx) -> String {

@@ -70,9 +70,9 @@ impl Shard {
             .find(|it| scene.has_diverged(*it, self.master) && !scene.is_linked(*it, self.master))
     }
 
-    fn open(&mut self, scene: &Scene, addressed: &[ContainerIx]) {
-        let has = |node: &ContainerIx| self.nodes().any(|it| it == *node);
-        let mut cards: Vec<ContainerIx> = addressed.iter().copied().filter(has).collect();
+    fn open(&mut self, scene: &Scene, contacted: &[ContainerIx]) {
+        let is_in_shard = |node: &ContainerIx| self.nodes().any(|it| it == *node);
+        let mut cards: Vec<ContainerIx> = contacted.iter().copied().filter(is_in_shard).collect();
         if cards.is_empty() {
             cards.push(self.master);
         }
@@ -88,10 +88,10 @@ impl Shard {
             .chain(self.diverged(scene))
             .chain(expected)
             .chain(lost);
-        let partner = candidates.find(|it| has(it) && !cards.contains(it));
+        let partner = candidates.find(|it| is_in_shard(it) && !cards.contains(it));
         let mut others: Vec<_> =
             self.nodes().filter(|it| !cards.contains(it) && Some(*it) != partner).collect();
-        let main = cards.iter().position(|it| *it == self.master).unwrap_or(0);
+        let main_index = cards.iter().position(|it| *it == self.master).unwrap_or(0);
         let mut groups: Vec<_> = cards
             .into_iter()
             .map(|node| NodeGroup { node, partner: None, others: Vec::new() })
@@ -99,7 +99,7 @@ impl Shard {
         let diverged = self.diverged(scene).filter(|it| others.contains(it));
         others.retain(|it| Some(*it) != diverged);
         groups.extend(diverged.map(|node| NodeGroup { node, partner: None, others: Vec::new() }));
-        (groups[main].partner, groups[main].others) = (partner, others);
+        (groups[main_index].partner, groups[main_index].others) = (partner, others);
         self.groups = groups;
     }
 }
@@ -138,9 +138,9 @@ pub(super) fn of(scene: &Scene, idle: usize) -> Vec<Shard> {
         });
         shards.arrange_by(|shard| shard.initial_slot(scene).unwrap_or(Slot::COUNT));
     }
-    let (addressed, migration) = (contacted_nodes(scene), scene.migration());
+    let (contacted, migration) = (contacted_nodes(scene), scene.migration());
     let involved: Vec<ContainerIx> =
-        addressed.iter().copied().chain(scene.owner()).chain(migration.map(|it| it.1)).collect();
+        contacted.iter().copied().chain(scene.owner()).chain(migration.map(|it| it.1)).collect();
     let is_small = shards.len() <= MAX_OPEN;
     for (index, shard) in shards.iter_mut().enumerate() {
         let is_involved = shard.nodes().any(|node| involved.contains(&node));
@@ -148,7 +148,7 @@ pub(super) fn of(scene: &Scene, idle: usize) -> Vec<Shard> {
             || involved.is_empty() && index < idle
             || is_small && shard.diverged(scene).is_some()
         {
-            shard.open(scene, &addressed);
+            shard.open(scene, &contacted);
         }
     }
     // The arrow of a migration needs its two shards next to each other.

@@ -28,14 +28,14 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
         .for_each(|it| out.left(WARNING, area.split_top(18.0), it));
     let client = client_card::draw_flat(scene, out, area);
     area.split_top(client.h);
-    let (mut shards, addressed) = (shards::of(scene, 2), shards::contacted_nodes(scene));
+    let (mut shards, contacted) = (shards::of(scene, 2), shards::contacted_nodes(scene));
     // None stands for an address that belongs to no node.
     let has_unknown = !arrows::hops_between(scene, None).is_empty();
     let ends = shards.iter().flat_map(|it| &it.groups).map(|it| Some(it.node));
     let ends: Vec<_> = ends.chain(has_unknown.then_some(None)).collect();
-    let most = ends.iter().map(|it| arrows::hops_between(scene, *it).len()).max();
+    let max_hops = ends.iter().map(|it| arrows::hops_between(scene, *it).len()).max();
     area.split_top(
-        most.filter(|it| 0 < *it).map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
+        max_hops.filter(|it| 0 < *it).map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
     );
     // Without the height for two cards, a partner below its node is drawn as a disc.
     if 1 < ends.len() && area.h < 2.0 * (HEADER + KEY_ROW) + GAP + LINE && !frame.is_lesson {
@@ -46,7 +46,7 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let mut groups: Vec<Option<&NodeGroup>> =
         shards.iter().flat_map(|it| &it.groups).map(Some).collect();
     groups.arrange_by(|group| {
-        addressed.iter().position(|it| Some(*it) == group.map(|it| it.node)).unwrap_or(usize::MAX)
+        contacted.iter().position(|it| Some(*it) == group.map(|it| it.node)).unwrap_or(usize::MAX)
     });
     if has_unknown {
         groups.insert(0, None);
@@ -55,13 +55,13 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let below = if is_stacked { GAP + HEADER + KEY_ROW } else { 2.0 * LINE };
     let min_rows = if !is_stacked && HEADER + 2.0 * KEY_ROW + LINE <= area.h { 2.0 } else { 1.0 };
     let key_rows = ((area.h - HEADER - below) / KEY_ROW).floor().clamp(min_rows, 4.0);
-    for row in groups.chunks((addressed.len() + usize::from(has_unknown)).max(2)) {
-        let full = row
+    for row in groups.chunks((contacted.len() + usize::from(has_unknown)).max(2)) {
+        let tallest = row
             .iter()
             .flatten()
             .map(|it| node_card::full_height(scene, it.node))
             .fold(HEADER, f64::max);
-        let h = full.min(HEADER + 4.0 + KEY_ROW * key_rows);
+        let h = tallest.min(HEADER + 4.0 + KEY_ROW * key_rows);
         let bottom = draw_row(scene, out, row, Rect { h, ..area }, client);
         area.split_top(bottom + 6.0 - area.y);
     }
@@ -174,10 +174,10 @@ fn arrow_texts(
     let labels: Vec<_> =
         arrows::hops_between(scene, node).iter().map(|it| arrows::labels(scene, it.1)).collect();
     let wrap = |max: usize| -> Vec<Vec<(Style, String)>> {
-        let of = |(style, main, _): &(Style, String, String)| {
+        let wrap_label = |(style, main, _): &(Style, String, String)| {
             lines(main, style.0, w, max).into_iter().map(|it| (*style, it.to_owned())).collect()
         };
-        labels.iter().map(of).collect()
+        labels.iter().map(wrap_label).collect()
     };
     let count = |texts: &[Vec<(Style, String)>]| texts.iter().map(Vec::len).sum::<usize>();
     let mut texts =

@@ -56,11 +56,11 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
         if requests.position() == Some((index, true)) {
             // The label that travels stays inside the stage.
             let (margin, width) = (size(&texts[1]).0 / 2.0 + 7.0, source.scene.size.0);
-            let inside = |it: Point| at(it.x.min(width - margin).max(margin), it.y);
+            let clamp_to_stage = |it: Point| at(it.x.min(width - margin).max(margin), it.y);
             drawing.hop_animation = Some(HopAnimation {
                 id: (request.operation.id.number(), index),
                 shapes: token(index, &texts[1], tone),
-                paths: lines.into_iter().map(|(from, to)| (inside(from), inside(to))).collect(),
+                paths: lines.into_iter().map(|(from, to)| (clamp_to_stage(from), clamp_to_stage(to))).collect(),
                 is_slow: !hop.replicas.is_empty(),
                 is_fast: requests.is_fast(),
             });
@@ -106,16 +106,16 @@ fn arrows(
     index: usize,
     layout: &LabelLayout,
 ) -> Arrows {
-    let (hop, mut all) = (&request.hops[index], Arrows::default());
+    let (hop, mut hop_arrows) = (&request.hops[index], Arrows::default());
     let class = format!("hop {}", request.tone(hop).class());
-    let seat = hop.node.and_then(|it| source.position(it));
-    match (hop.kind, seat) {
+    let disc = hop.node.and_then(|it| source.position(it));
+    match (hop.kind, disc) {
         (HopKind::Replicate | HopKind::NotReplicated, Some(master)) => {
             for (node, replica) in
                 hop.replicas.iter().filter_map(|it| Some((*it, source.position(*it)?)))
             {
-                all.nodes.push(node);
-                all.add_copy(
+                hop_arrows.nodes.push(node);
+                hop_arrows.add_copy(
                     source,
                     &class,
                     [master, replica],
@@ -124,33 +124,33 @@ fn arrows(
                 );
             }
         }
-        (HopKind::Lost | HopKind::LateWrite, Some(seat)) => {
-            all.shapes.push(pill(
+        (HopKind::Lost | HopKind::LateWrite, Some(disc)) => {
+            hop_arrows.shapes.push(pill(
                 &format!("{class} reply"),
-                seat.center,
-                2.0 * seat.radius + 9.0,
-                2.0 * seat.radius + 9.0,
+                disc.center,
+                2.0 * disc.radius + 9.0,
+                2.0 * disc.radius + 9.0,
             ));
-            all.lines.push(perpendicular(
+            hop_arrows.lines.push(perpendicular(
                 source.center,
-                seat.center.step_to(source.center, seat.radius + 4.0),
+                disc.center.step_to(source.center, disc.radius + 4.0),
             ));
         }
-        (_, Some(seat)) => all.add_exchange(source, request, index, seat),
+        (_, Some(disc)) => hop_arrows.add_exchange(source, request, index, disc),
         // It concerns the client alone, or a node that is not drawn.
-        (_, None) => all.lines.push(perpendicular(
+        (_, None) => hop_arrows.lines.push(perpendicular(
             at(source.center.x, source.center.y + 999.0),
             at(source.center.x, source.center.y - source.radius),
         )),
     }
-    all.nodes.extend(hop.node.filter(|_| hop.replicas.is_empty()));
-    all
+    hop_arrows.nodes.extend(hop.node.filter(|_| hop.replicas.is_empty()));
+    hop_arrows
 }
 
 /// A short line through `point`, whose right side faces `toward`.
 fn perpendicular(toward: Point, point: Point) -> Line {
-    let way = (point, toward);
-    (offset_right(point, way, 30.0), offset_right(point, way, -30.0))
+    let direction = (point, toward);
+    (offset_right(point, direction, 30.0), offset_right(point, direction, -30.0))
 }
 
 fn cross(point: Point) -> Shape {
@@ -164,7 +164,7 @@ impl Arrows {
         source: &Source<'_>,
         request: &RequestText<'_>,
         index: usize,
-        seat: DiscPosition,
+        disc: DiscPosition,
     ) {
         let (hop, center) = (&request.hops[index], source.center);
         let is_reply = |it: &Hop| it.kind.is_response() || it.kind == HopKind::WaitReply;
@@ -180,14 +180,14 @@ impl Arrows {
             && hop.node.is_some_and(|it| source.is_blocked(it))
             && hop.kind != HopKind::Wait
             && hop.kind != HopKind::WaitReply;
-        let near = center.step_to(seat.center, source.radius + 3.0);
+        let near = center.step_to(disc.center, source.radius + 3.0);
         let far = if is_blocked || hop.kind == HopKind::Unsent {
-            center.step_to(seat.center, source.blocked_at())
+            center.step_to(disc.center, source.blocked_at())
         } else {
-            seat.center.step_to(center, seat.radius + 5.0)
+            disc.center.step_to(center, disc.radius + 5.0)
         };
-        let way = if is_reply(hop) { (far, near) } else { (near, far) };
-        let (from, to) = (offset_right(way.0, way, offset), offset_right(way.1, way, offset));
+        let direction = if is_reply(hop) { (far, near) } else { (near, far) };
+        let (from, to) = (offset_right(direction.0, direction, offset), offset_right(direction.1, direction, offset));
         let class = format!(
             "hop {} {}",
             if is_reply(hop) { "reply" } else { "" },
@@ -214,20 +214,20 @@ impl Arrows {
         has_arrived: bool,
         layout: &LabelLayout,
     ) {
-        let (way, (width, height)) = ((master.center, replica.center), source.scene.size);
+        let (direction, (width, height)) = ((master.center, replica.center), source.scene.size);
         let middle = master.center.lerp(replica.center, 0.5);
         let is_straight =
             MIN_STRAIGHT <= master.center.distance(replica.center) - master.radius - replica.radius;
         let bulge = if is_straight { 0.0 } else { master.radius.max(replica.radius) + 30.0 };
         let is_inside = |it: Point| (0.0..width).contains(&it.x) && (0.0..height).contains(&it.y);
-        let room = |side: f64| {
-            let point = offset_right(middle, way, side * 36.0);
+        let side_score = |side: f64| {
+            let point = offset_right(middle, direction, side * 36.0);
             let is_clear =
                 [master.center, replica.center].iter().all(|it| !layout.crosses_text((*it, point)));
             (is_inside(point), is_clear, point.distance(source.center) as u32)
         };
-        let side = if room(1.0) < room(-1.0) { -1.0 } else { 1.0 };
-        let bend = offset_right(middle, way, side * bulge);
+        let side = if side_score(1.0) < side_score(-1.0) { -1.0 } else { 1.0 };
+        let bend = offset_right(middle, direction, side * bulge);
         let (from, to) = (
             master.center.step_to(bend, master.radius + 2.0),
             replica.center.step_to(bend, replica.radius + 3.0),
@@ -267,8 +267,8 @@ fn place(
 ) -> Option<(Area, String)> {
     let find = |text: &str, side: f64, gap: f64, is_clear: bool| {
         let (width, height) = size(text);
-        let spots = side_label::label_positions(line, side, gap, (width, height)).into_iter();
-        let mut areas = spots.map(|it| Area {
+        let candidates = side_label::label_positions(line, side, gap, (width, height)).into_iter();
+        let mut areas = candidates.map(|it| Area {
             x: it.at.x - width / 2.0,
             y: it.at.y - height / 2.0,
             width,
@@ -321,6 +321,6 @@ fn numbered(index: usize, text: &str, tone: &str, area: Area, class: &str) -> Ve
 fn token(index: usize, text: &str, tone: &str) -> Vec<Shape> {
     let (width, height) = size(text);
     let area = Area { x: -width / 2.0, y: -height / 2.0, width, height };
-    let back = pill(&format!("hop-token {tone}"), at(1.0, 0.0), width + 10.0, height + 8.0);
-    [vec![back], numbered(index, text, tone, area, "")].concat()
+    let background = pill(&format!("hop-token {tone}"), at(1.0, 0.0), width + 10.0, height + 8.0);
+    [vec![background], numbered(index, text, tone, area, "")].concat()
 }

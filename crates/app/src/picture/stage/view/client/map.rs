@@ -25,14 +25,14 @@ const MAX_WIDENED: usize = 12;
 pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLayout) -> Vec<Shape> {
     let (center, radius) = (source.center, source.radius - 5.0);
     let ranges = compare(&source.client.map, source.scene.service);
-    let is_dead = |range: &ComparedRange<'_>| {
+    let is_unreachable = |range: &ComparedRange<'_>| {
         let node = range.cached.and_then(|it| it.node);
         !node
             .is_some_and(|it| replies(source.run.world().slot_status_from(source.client.place, it)))
     };
     let mut paths: Vec<(String, String)> = Vec::new();
     let mut add = |class: String, path: String| match paths.iter_mut().find(|it| it.0 == class) {
-        Some(known) => known.1 += &path,
+        Some(entry) => entry.1 += &path,
         None => paths.push((class, path)),
     };
     let mut narrow = Vec::new();
@@ -56,7 +56,7 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
     let stale = || ranges.iter().filter(|it| it.is_stale() && it.cached.is_some());
     for range in stale() {
         let (from, to) = angles(range, radius);
-        if is_dead(range) {
+        if is_unreachable(range) {
             add("map-gap".into(), geometry::arc(center, radius, from, to));
             add("map-dead".into(), geometry::arc(center, radius, from, to));
         } else {
@@ -64,9 +64,9 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
         }
     }
     if let Some(range) =
-        stale().max_by_key(|it| (is_dead(it), it.last.number() - it.first.number()))
+        stale().max_by_key(|it| (is_unreachable(it), it.last.number() - it.first.number()))
     {
-        name_stale_range(source, range, if is_dead(range) { "bad" } else { "wrn" }, stage, layout);
+        name_stale_range(source, range, if is_unreachable(range) { "bad" } else { "wrn" }, stage, layout);
     }
     paths.into_iter().map(|(class, path)| Shape::Path(class, path)).collect()
 }
@@ -75,6 +75,7 @@ fn angles(range: &ComparedRange<'_>, radius: f64) -> (f64, f64) {
     widened(angle_of(range.first.number()), angle_of(range.last.number() + 1), radius)
 }
 
+/// The angles of an arc, widened on both sides to a length of at least `MIN_LENGTH`.
 fn widened(from: f64, to: f64, radius: f64) -> (f64, f64) {
     let wider = ((MIN_LENGTH / radius).to_degrees() - (to - from)).max(0.0) / 2.0;
     (from - wider, to + wider)
@@ -95,7 +96,7 @@ fn name_stale_range(
     )];
     let lines = [word(lang, "client-stale-map"), text(lang, "client-stale-map.rest", &args)];
     stage.client.tooltip += &format!(" {}", text(lang, "client-stale-map.says", &args));
-    let spot = |distance: f64, turn: f64| {
+    let position = |distance: f64, turn: f64| {
         let angle = from.midpoint(to) + turn;
         let at = source
             .center
@@ -103,8 +104,8 @@ fn name_stale_range(
         LabelPosition { at, anchor: Anchor::Middle, anchor_y: 0.5 }
     };
     let turns = [0.0, 20.0, -20.0, 40.0, -40.0, 60.0, -60.0, 90.0, -90.0];
-    let spots: Vec<_> =
-        turns.into_iter().flat_map(|turn| [21.0, 30.0, 42.0].map(|it| spot(it, turn))).collect();
-    let words = LabelText::new(lines.map(|it| LabelLine::new(it, Typeface::Small, tone)).into());
-    stage.labels.extend(layout.place(&words, &spots));
+    let candidates: Vec<_> =
+        turns.into_iter().flat_map(|turn| [21.0, 30.0, 42.0].map(|it| position(it, turn))).collect();
+    let label_text = LabelText::new(lines.map(|it| LabelLine::new(it, Typeface::Small, tone)).into());
+    stage.labels.extend(layout.place(&label_text, &candidates));
 }

@@ -18,14 +18,14 @@ pub(super) fn label_positions(
 ) -> Vec<LabelPosition> {
     let normal = offset_right(Point::default(), line, 1.0);
     let reach = gap + (normal.x.abs() * width + normal.y.abs() * height) / 2.0;
-    let spot = |(farther, share): (f64, f64)| LabelPosition {
-        at: offset_right(line.0.lerp(line.1, share), line, side * (reach + farther)),
+    let position = |(farther, fraction): (f64, f64)| LabelPosition {
+        at: offset_right(line.0.lerp(line.1, fraction), line, side * (reach + farther)),
         anchor: Anchor::Middle,
         anchor_y: 0.5,
     };
-    let shares = [0.5, 0.62, 0.38, 0.75, 0.25, 0.88, 0.12];
+    let fractions = [0.5, 0.62, 0.38, 0.75, 0.25, 0.88, 0.12];
     [0.0, 8.0, 18.0, 30.0]
         .into_iter()
-        .flat_map(|farther| shares.map(|share| spot((farther, share))))
+        .flat_map(|farther| fractions.map(|fraction| position((farther, fraction))))
         .collect()
 }

@@ -32,15 +32,15 @@ pub(super) fn draw(
         |count: u32| (full_width * f64::from(count) / f64::from(total)).round().max(MIN_WIDTH);
     let (mut bands, mut failing) = (Vec::new(), Vec::new());
     for stream in shown_streams(source) {
-        let Some(seat) = source.position(stream.node) else { continue };
+        let Some(disc) = source.position(stream.node) else { continue };
         let (is_blocked, center) =
             (stream.is_failing() && source.is_blocked(stream.node), source.center);
-        let length = if is_blocked { source.blocked_at() } else { center.distance(seat.center) };
-        let degrees = (seat.center.y - center.y).atan2(seat.center.x - center.x).to_degrees();
+        let length = if is_blocked { source.blocked_at() } else { center.distance(disc.center) };
+        let degrees = (disc.center.y - center.y).atan2(disc.center.x - center.x).to_degrees();
         let parts =
             [(stream.served, false), (stream.failed, true)].into_iter().filter(|it| 0 < it.0);
-        let whole: f64 = parts.clone().map(|it| width_of(it.0)).sum();
-        let mut edge = -whole / 2.0;
+        let total_width: f64 = parts.clone().map(|it| width_of(it.0)).sum();
+        let mut edge = -total_width / 2.0;
         for (count, is_failing) in parts {
             let width = width_of(count);
             bands.push(StreamBand {
@@ -59,19 +59,19 @@ pub(super) fn draw(
             edge += width;
         }
         let line = (
-            center.step_to(seat.center, source.radius),
-            center.step_to(seat.center, length.min(source.scene.layout.ring.radius)),
+            center.step_to(disc.center, source.radius),
+            center.step_to(disc.center, length.min(source.scene.layout.ring.radius)),
         );
         for side in [-0.5, 0.0, 0.5] {
             layout.avoid(
-                side_label::offset_right(line.0, line, side * whole),
-                side_label::offset_right(line.1, line, side * whole),
+                side_label::offset_right(line.0, line, side * total_width),
+                side_label::offset_right(line.1, line, side * total_width),
             );
         }
         failing.extend(
             percent(stream.failed, total)
                 .filter(|it| 0 < *it)
-                .map(|it| (stream.node, it, line, whole)),
+                .map(|it| (stream.node, it, line, total_width)),
         );
     }
     label_failures(source, failing, stage, layout);
@@ -86,20 +86,20 @@ fn label_failures(
     layout: &mut LabelLayout,
 ) {
     let is_only = source.client.streams.iter().filter(|it| 0 < it.failed).count() == 1;
-    for (node, share, line, whole) in failing {
+    for (node, share, line, stream_width) in failing {
         let args = [("share", u64::from(share).into()), ("who", source.run.name_of(node).into())];
         // The long form reads as the total, so it needs the other streams to be served. It also needs a clear place.
-        let free = layout.clone();
+        let layout_before = layout.clone();
         let mut place = |id: &str, fits: &dyn Fn(&Area) -> bool| {
             let description = text(source.scene.lang, id, &args);
             let size = (width(&description, Typeface::SmallBold), Typeface::SmallBold.height());
-            let spots = [1.0, -1.0]
-                .map(|it| side_label::label_positions(line, it, whole / 2.0 + 4.0, size));
-            let words =
+            let candidates = [1.0, -1.0]
+                .map(|it| side_label::label_positions(line, it, stream_width / 2.0 + 4.0, size));
+            let label_text =
                 LabelText::new(vec![LabelLine::new(description, Typeface::SmallBold, "bad")]);
-            layout.place_where(&words, &spots.concat(), fits)
+            layout.place_where(&label_text, &candidates.concat(), fits)
         };
-        let label = place("stream-fails.long", &|it| is_only && free.is_clear(it));
+        let label = place("stream-fails.long", &|it| is_only && layout_before.is_clear(it));
         stage.labels.extend(label.or_else(|| place("stream-fails", &|_| true)));
         stage.client.tooltip +=
             &format!(" {}", text(source.scene.lang, "stream-fails.says", &args));

@@ -107,9 +107,9 @@ pub(super) fn draw(
             }
         }
         KeyScale::Stacks => {}
-        KeyScale::Bars(full) => {
+        KeyScale::Bars(max_keys) => {
             let scale = LabelLine::new(
-                text_with_count(source.lang, "data-scale", full),
+                text_with_count(source.lang, "data-scale", max_keys),
                 Typeface::Small,
                 "sec",
             );
@@ -137,12 +137,12 @@ struct Callouts<'a> {
 
 impl Callouts<'_> {
     fn name(&self, key: &[u8], tone: &'static str) -> LabelLine {
-        let (face, most) = if self.source.is_small() {
+        let (face, max_width) = if self.source.is_small() {
             (Typeface::MonoSmall, 96.0)
         } else {
             (Typeface::MonoBold, 150.0)
         };
-        LabelLine::new(fit(&argument(key), face, most), face, tone)
+        LabelLine::new(fit(&argument(key), face, max_width), face, tone)
     }
 
     /// A lost value gets a line of its own. On a narrow stage, so does the node that alone has a pin's value.
@@ -168,11 +168,11 @@ impl Callouts<'_> {
         if !exists && pin.is_none() {
             return;
         }
-        let (number, tone) = (Slot::of(key).number(), pin.map_or("", |it| it.tone.class()));
+        let (slot_number, tone) = (Slot::of(key).number(), pin.map_or("", |it| it.tone.class()));
         let dot = self.ring.dots.iter().find(|dot| dot.key == key).map(|dot| dot.at);
         let column =
-            self.ring.columns.iter().rfind(|it| exists && (it.first..=it.last).contains(&number));
-        let at_slot = self.ring.center.polar(angle_of(number), self.ring.radii.1);
+            self.ring.columns.iter().rfind(|it| exists && (it.first..=it.last).contains(&slot_number));
+        let at_slot = self.ring.center.polar(angle_of(slot_number), self.ring.radii.1);
         let target = dot.or(column.map(|it| it.tip)).unwrap_or(at_slot);
         let is_spike = column.is_some_and(|it| it.is_spike);
         if !is_spike {
@@ -181,21 +181,21 @@ impl Callouts<'_> {
             self.ring.foreground.push(pill(&format!("key-selection {tone}"), target, size, size));
         }
         // If there is only one key, it gets all requests and is not labelled as hot.
-        let gets_half =
+        let is_hot =
             self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
-        let id = if gets_half { "data-hot-key" } else { "hash-slot-number" };
+        let id = if is_hot { "data-hot-key" } else { "hash-slot-number" };
         // A small ring has little room for three values, but a figure has no other place for them.
         let is_only_place = pin.is_some() && self.is_figure;
         let has_only_name = self.source.is_small() && 1 < self.source.pins.len() && !is_only_place;
         let (details, detail_tone) = match pin {
             Some(_) if has_only_name => (Vec::new(), tone),
-            Some(pin) if !gets_half => (self.value_lines(pin), tone),
-            _ => (vec![text(self.source.lang, id, &[("slot", u64::from(number).into())])], "sec"),
+            Some(pin) if !is_hot => (self.value_lines(pin), tone),
+            _ => (vec![text(self.source.lang, id, &[("slot", u64::from(slot_number).into())])], "sec"),
         };
         let mut lines = vec![self.name(key, tone)];
         lines
             .extend(details.into_iter().map(|it| LabelLine::new(it, Typeface::Small, detail_tone)));
-        let count = self.labels.len();
+        let label_index = self.labels.len();
         let gap = if is_spike { BADGE_HEIGHT / 2.0 } else { SELECTION };
         let is_button = pin.is_some_and(|it| it.opens_row.is_some());
         // Hops may fill the inside, and a pin's value matters more than a short line to it.
@@ -208,7 +208,7 @@ impl Callouts<'_> {
             self.place(target, gap, lines, true);
         }
         if let Some(is_open) = pin.and_then(|it| it.opens_row) {
-            let area = self.labels.get(count).map_or(square(target, SELECTION), |it| it.area);
+            let area = self.labels.get(label_index).map_or(square(target, SELECTION), |it| it.area);
             let label = text(self.source.lang, "pin-open-row", &[("key", argument(key).into())]);
             self.ring.pin_button = Some(PinButton { label, area, is_open });
         }
@@ -255,13 +255,13 @@ impl Callouts<'_> {
     ) -> bool {
         let ring = self.source.scene.layout.ring;
         let angle = (target.x - ring.center.x).atan2(ring.center.y - target.y).to_degrees();
-        let spots = outside_slot(&ring, angle + turn);
+        let candidates = outside_slot(&ring, angle + turn);
         let with_arrow =
             |area: &Area| Area { width: area.width + if is_button { 16.0 } else { 0.0 }, ..*area };
-        let free = self.layout.clone();
-        let fits = |area: &Area| free.is_free(&with_arrow(area));
-        let words = LabelText::new(lines.to_vec()).off_ring();
-        let Some(placed) = self.layout.place_where(&words, &spots, &fits) else { return false };
+        let layout_before = self.layout.clone();
+        let fits = |area: &Area| layout_before.is_free(&with_arrow(area));
+        let label_text = LabelText::new(lines.to_vec()).off_ring();
+        let Some(placed) = self.layout.place_where(&label_text, &candidates, &fits) else { return false };
         self.layout.reserve(with_arrow(&placed.area));
         self.add(target, gap, placed);
         true
@@ -271,13 +271,13 @@ impl Callouts<'_> {
     fn place_whole(&mut self, target: Point, gap: f64, lines: &[LabelLine]) -> bool {
         let (center, radius) = (self.ring.center, self.ring.radii.1);
         let sides = [0.0, 90.0, 180.0, 270.0].map(|it| center.polar(it, radius / 2.0));
-        let mut spots: Vec<_> = sides.into_iter().flat_map(|it| self.positions_near(it)).collect();
-        spots.arrange_by(|it| it.at.distance(target) as u32);
-        let words = LabelText::new(lines.to_vec());
+        let mut candidates: Vec<_> = sides.into_iter().flat_map(|it| self.positions_near(it)).collect();
+        candidates.arrange_by(|it| it.at.distance(target) as u32);
+        let label_text = LabelText::new(lines.to_vec());
         let Some(placed) = self
             .layout
-            .place(&words.off_ring(), &spots)
-            .or_else(|| self.layout.place(&words, &spots))
+            .place(&label_text.off_ring(), &candidates)
+            .or_else(|| self.layout.place(&label_text, &candidates))
         else {
             return false;
         };
@@ -299,12 +299,12 @@ impl Callouts<'_> {
     /// Places text near `target`, with a line that ends `gap` before it. Required text may cover keys.
     /// Other text keeps two lines, because a tag alone would read as the name of a key.
     fn place(&mut self, target: Point, gap: f64, lines: Vec<LabelLine>, is_required: bool) {
-        let spots = self.positions_near(target);
+        let candidates = self.positions_near(target);
         let variants = std::iter::successors(Some(LabelText::new(lines)), LabelText::shorter);
         let variants: Vec<_> = variants.filter(|it| is_required || 1 < it.lines().len()).collect();
         let covering = variants.last().filter(|_| is_required).cloned();
         let mut attempts = variants.iter().map(LabelText::off_ring).chain(covering);
-        if let Some(placed) = attempts.find_map(|words| self.layout.place(&words, &spots)) {
+        if let Some(placed) = attempts.find_map(|label_text| self.layout.place(&label_text, &candidates)) {
             self.add(target, gap, placed);
         }
     }

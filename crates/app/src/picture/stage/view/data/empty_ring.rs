@@ -42,23 +42,23 @@ pub(super) fn draw(
     if !is_empty && adding.is_none() || !ring.client.hops.is_empty() || has_subject {
         return;
     }
-    let (center, clear) = (ring.center, client_sign::radius(source.scene.client) + GAP);
+    let (center, clearance) = (ring.center, client_sign::radius(source.scene.client) + GAP);
     if is_empty && source.pins.is_empty() && offers_keys(session, source) {
-        ring.add_button = add_button(source, center.y + clear, layout);
+        ring.add_button = add_button(source, center.y + clearance, layout);
     }
     let title = word(lang, "ring-title");
     let detail = adding.map_or_else(
         || word(lang, "ring-says"),
         |it| text_with_count(lang, "add-keys-running", it.total),
     );
-    let fitting = |&(large, small): &(f64, f64)| {
+    let try_size = |&(large, small): &(f64, f64)| {
         // The estimate is for the widest font.
         let width = 0.9
             * (width(&title, Typeface::SmallBold) * large)
                 .max(width(&detail, Typeface::Small) * small)
             / 12.0;
         let height = (large + small) * LINE_HEIGHT;
-        let areas = [center.y - clear - height, center.y + clear].map(|y| Area {
+        let areas = [center.y - clearance - height, center.y + clearance].map(|y| Area {
             x: center.x - width / 2.0,
             y,
             width,
@@ -71,7 +71,7 @@ pub(super) fn draw(
         Some((areas.into_iter().find(fits)?, large, small))
     };
     let Some((area, large, small)) =
-        SIZES[usize::from(source.is_small())..].iter().find_map(fitting)
+        SIZES[usize::from(source.is_small())..].iter().find_map(try_size)
     else {
         return;
     };
@@ -107,6 +107,6 @@ fn offers_keys(session: &Session, source: &Source<'_>) -> bool {
     screen.follows_run
         && screen.offers(ControlTab::Keys, Section::AddKeys)
         && session.controls.partition_draft.is_none()
-        && source.slot_ranges.iter().all(|run| run.answer.is_up())
+        && source.slot_ranges.iter().all(|range| range.answer.is_up())
         && first_steps::draw(session, source.scene.members).is_none()
 }

@@ -20,25 +20,26 @@ pub(super) fn of(source: &Source<'_>, ring: &DataRing) -> Headline {
     }
 }
 
+/// The message ID and the arguments of the headline that matters most.
 fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
     let keys = source.census.total();
-    let counted = |id, count: u32| (id, Vec::from(count_args(count)));
+    let with_count = |id, count: u32| (id, Vec::from(count_args(count)));
     let moved = || (0 < source.moved.total()).then(|| ("data-headline-moved", Vec::new()));
     match (keys.served, keys.unavailable, keys.lost) {
         (0, 0, 0) if source.has_unknown_keys => ("data-headline-pasted", Vec::new()),
         (0, 0, 0) => ("data-headline-empty", Vec::new()),
-        (0, 0, 1..) => counted("data-headline-lost", keys.lost),
+        (0, 0, 1..) => with_count("data-headline-lost", keys.lost),
         (_, 1.., _) => still_flagged(source).unwrap_or_else(|| unavailable(source)),
         (_, 0, lost) => moved()
             .filter(|_| source.moved.is_active())
             .or_else(|| hot_shard(source))
             .or_else(|| failed_requests(source).filter(|_| lost == 0 || source.hot_key.is_some()))
-            .or_else(|| (0 < lost).then(|| counted("data-headline-lost", lost)))
+            .or_else(|| (0 < lost).then(|| with_count("data-headline-lost", lost)))
             .or_else(|| busiest_node(source))
             .or_else(|| despite_failure(source))
             .or_else(moved)
             .or_else(|| {
-                fullest_spike(ring).map(|it| counted("data-headline-spike", it.keys.served as u32))
+                fullest_spike(ring).map(|it| with_count("data-headline-spike", it.keys.served as u32))
             })
             .or_else(|| spread(source).filter(|_| ring.scale != KeyScale::Named))
             .unwrap_or(("data-headline-slots", Vec::new())),
@@ -90,8 +91,8 @@ fn failed_requests(source: &Source<'_>) -> Option<Sentence> {
 
 /// The unavailable keys of slots that are served, such as those written to a master that was then replaced.
 fn missing_from_owner(source: &Source<'_>) -> u32 {
-    let service = source.client.viewpoint().map_or(source.scene.service, |it| &it.service);
-    let served = service.spans.iter().filter(|span| span.status == SlotStatus::Served);
+    let availability = source.client.viewpoint().map_or(source.scene.service, |it| &it.service);
+    let served = availability.spans.iter().filter(|span| span.status == SlotStatus::Served);
     served.map(|span| source.census.range(span.first, span.last).unavailable).sum()
 }
 

@@ -32,7 +32,7 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
     };
     let ((stage_width, stage_height), is_small) = (source.scene.size, source.is_small());
     let (margin, row, size) = if is_small { (6.0, 15.0, 12.0) } else { (16.0, 20.0, 13.0) };
-    let fitting = |suffix: &str| {
+    let try_suffix = |suffix: &str| {
         let texts: Vec<String> = entries
             .iter()
             .map(|(mark, id)| {
@@ -61,7 +61,7 @@ pub(super) fn draw(source: &Source<'_>, ring: &DataRing, layout: &mut LabelLayou
             .find(|it| layout.is_clear(it))?;
         Some((area, texts))
     };
-    let Some((area, texts)) = ["", ".short"].into_iter().skip(is_small.into()).find_map(fitting)
+    let Some((area, texts)) = ["", ".short"].into_iter().skip(is_small.into()).find_map(try_suffix)
     else {
         return Vec::new();
     };

@@ -48,7 +48,7 @@ pub(super) fn draw(
         drawing::unlabelled(scene, &source.slot_ranges, current.place, involved);
     options.apply(scene, &mut stage);
     let timers = if options.hides_keys { Vec::new() } else { waiting::timers(run, scene) };
-    let mut waits = waiting::arcs(scene, &timers);
+    let mut wait_shapes = waiting::arcs(scene, &timers);
     let timer_of =
         |node| timers.iter().find(|it| it.0 == node).map(|it| waiting::label(scene, it.1));
     let labels = LabelSource {
@@ -67,8 +67,8 @@ pub(super) fn draw(
     node_labels::draw(&labels, &mut stage, &mut layout);
     let client = client::draw(session, run, (scene, current), &mut stage, &mut layout);
     let mut ring = draw_inside(session, &source, options, client, &mut stage, &mut layout);
-    waits.extend(waiting::pings(scene, &timers, &mut stage, &mut layout));
-    ring.foreground.splice(..0, waits);
+    wait_shapes.extend(waiting::pings(scene, &timers, &mut stage, &mut layout));
+    ring.foreground.splice(..0, wait_shapes);
     if !labels.hides(Detail::Slots) {
         ring.background.extend(shards::hollow_arcs(&source));
         ring.background.extend(shards::planned_slots(&source, &mut stage, &mut layout));
@@ -122,9 +122,9 @@ fn draw_inside(
     }
     callouts::number_spikes(&columns, &mut ring, layout);
     layout.avoid_ring(center, ring.radii.0, radius + band_width / 2.0);
-    for named in &options.named {
-        if options.hides_keys || !source.pins.iter().any(|pin| named.has_only(&pin.key)) {
-            named.draw(source.scene, stage, layout);
+    for named_slot in &options.named {
+        if options.hides_keys || !source.pins.iter().any(|pin| named_slot.has_only(&pin.key)) {
+            named_slot.draw(source.scene, stage, layout);
         }
     }
     options.election.iter().for_each(|it| it.draw(source.scene, source.run, stage, layout));

@@ -24,7 +24,7 @@ pub(super) fn fullest(source: &Source<'_>) -> Option<usize> {
     source
         .slot_ranges
         .iter()
-        .filter_map(|run| run.owner)
+        .filter_map(|range| range.owner)
         .max_by_key(keys)
         .filter(|it| Some(0) < keys(it))
 }
@@ -32,7 +32,7 @@ pub(super) fn fullest(source: &Source<'_>) -> Option<usize> {
 pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usize) -> NodeDetails {
     let (members, node, now) =
         (source.scene.members, &source.nodes[index], source.run.world().now());
-    let has_slots = source.slot_ranges.iter().any(|run| run.owner == Some(index));
+    let has_slots = source.slot_ranges.iter().any(|range| range.owner == Some(index));
     let details = NodeDetails {
         fact: options.fact(node.ix),
         is_promoted: has_slots
@@ -49,8 +49,8 @@ pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usi
         return details;
     }
     let (keys, master) = (source.census.node(node.ix), members.master_of(&members.0[index]));
-    let expected = master.and_then(|it| source.nodes[it].keys.or(source.nodes[it].keys_at_exit));
-    let differs = node.keys.is_some_and(|count| count != expected.unwrap_or(0));
+    let master_keys = master.and_then(|it| source.nodes[it].keys.or(source.nodes[it].keys_at_exit));
+    let differs = node.keys.is_some_and(|count| count != master_keys.unwrap_or(0));
     let is_only_copy =
         master.is_some() && 0 < keys.only_copy && keys.dbsize == Some(keys.only_copy);
     let is_fullest =
@@ -60,9 +60,9 @@ pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usi
             has_slots.then(|| word(source.lang, "data-keys-unknown"))
         } else if is_about_requests(source, options) && node.keys == Some(0) && !differs {
             None
-        } else if let Some(had) = keys.dbsize_at_exit.filter(|_| is_narrow(source.scene.size)) {
+        } else if let Some(keys_at_stop) = keys.dbsize_at_exit.filter(|_| is_narrow(source.scene.size)) {
             // The second line says that it is down.
-            has_slots.then(|| text_with_count(source.lang, "data-keys", had))
+            has_slots.then(|| text_with_count(source.lang, "data-keys", keys_at_stop))
         } else {
             node_keys(source.lang, keys).filter(|_| has_slots || differs)
         },

@@ -22,11 +22,11 @@ pub(super) fn draw(source: &Source<'_>, columns: &Columns) -> DataRing {
     let (center, area) = (source.scene.layout.ring.center, source.area());
     let ring = DataRing { center, radii: (area.outer, area.outer), ..DataRing::default() };
     let mut plot = Plot { source, ring };
-    let most = columns.bins.iter().map(Bin::total).max().unwrap_or(1);
+    let max_count = columns.bins.iter().map(Bin::total).max().unwrap_or(1);
     let total = columns.bins.iter().map(Bin::total).sum();
-    match area.stacks(total, most) {
+    match area.stacks(total, max_count) {
         Some(stacks) => plot.stacks(columns, total, stacks),
-        None => plot.bars(columns, area.bars(most)),
+        None => plot.bars(columns, area.bars(max_count)),
     }
     columns.spikes.iter().for_each(|spike| plot.spike(spike));
     // An element that changes its place in the document would fade in again.
@@ -45,9 +45,9 @@ impl Plot<'_> {
 
     fn add_path(&mut self, hue: &'static str, mark: KeyMark, count: u32, path: String) {
         match self.ring.paths.iter_mut().find(|it| (it.mark, it.hue) == (mark, hue)) {
-            Some(known) => {
-                known.count += u64::from(count);
-                known.path += &path;
+            Some(existing) => {
+                existing.count += u64::from(count);
+                existing.path += &path;
             }
             None => self.ring.paths.push(KeyPath { hue, mark, count: count.into(), path }),
         }

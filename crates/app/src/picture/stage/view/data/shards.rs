@@ -75,21 +75,21 @@ pub(super) fn transfers(source: &Source<'_>) -> Vec<Transfer> {
             },
         })
     };
-    let mut all: Vec<Transfer> = Vec::new();
+    let mut paths: Vec<Transfer> = Vec::new();
     for slots in source.moved.slots().chunk_by(|a, b| (a.from, a.to) == (b.from, b.to)) {
         let (ends, count) =
             ((slots[0].from, slots[0].to), slots.iter().map(|it| u64::from(it.keys)).sum());
-        if let Some(known) = all.iter_mut().find(|it| (it.from, it.to) == ends) {
-            known.count += count;
+        if let Some(existing) = paths.iter_mut().find(|it| (it.from, it.to) == ends) {
+            existing.count += count;
         } else if let Some((from, to)) = source.index(ends.0).zip(source.index(ends.1)) {
-            all.extend(transfer(from, to, count, true));
+            paths.extend(transfer(from, to, count, true));
         }
     }
-    let copy = |node: usize| {
+    let to_replica = |node: usize| {
         transfer(members.master_of(&members.0[node])?, node, source.nodes[node].keys?, false)
     };
-    all.extend((0..members.0.len()).filter_map(copy));
-    all
+    paths.extend((0..members.0.len()).filter_map(to_replica));
+    paths
 }
 
 /// A dotted line along the slots that the running migration has yet to move, in the colour of their new owner.
@@ -114,13 +114,13 @@ pub(super) fn planned_slots(
         };
         let Some((_, end)) = angles().next() else { continue };
         if shapes.is_empty() {
-            let words = LabelText::new(vec![LabelLine::new(
+            let label_text = LabelText::new(vec![LabelLine::new(
                 text(source.lang, "data-next", &[]),
                 Typeface::Small,
                 "sec",
             )]);
-            let spots = around(ring.center.polar(end, radius), 0.0, ring.center);
-            stage.labels.extend(layout.place(&words.without_overlap(), &spots));
+            let candidates = around(ring.center.polar(end, radius), 0.0, ring.center);
+            stage.labels.extend(layout.place(&label_text.without_overlap(), &candidates));
         }
         let path =
             angles().map(|(from, to)| geometry::arc(ring.center, radius, from, to)).collect();

@@ -102,7 +102,7 @@ impl<'a> Source<'a> {
     }
 
     pub(super) fn owner(&self, slot: u16) -> Option<usize> {
-        self.slot_ranges.get(self.slot_ranges.partition_point(|run| run.last < slot))?.owner
+        self.slot_ranges.get(self.slot_ranges.partition_point(|range| range.last < slot))?.owner
     }
 
     pub(super) fn hue(&self, node: Option<usize>) -> &'static str {

@@ -17,14 +17,14 @@ pub(crate) fn node_keys(lang: Lang, keys: NodeKeys) -> Option<String> {
 
 /// "95 unavailable" and "3 lost", as far as there are such keys.
 pub(crate) fn problems(lang: Lang, keys: KeyCounts) -> Vec<String> {
-    let all = [("data-unavailable", keys.unavailable), ("data-lost", keys.lost)].into_iter();
-    all.filter(|(_, count)| 0 < *count)
+    let counts = [("data-unavailable", keys.unavailable), ("data-lost", keys.lost)].into_iter();
+    counts.filter(|(_, count)| 0 < *count)
         .map(|(id, count)| text_with_count(lang, id, count))
         .collect()
 }
 
-/// The status text for the keys; empty if there are none. `is_own` means that other clients get more of them.
-pub(super) fn status(lang: Lang, keys: KeyCounts, is_own: bool) -> String {
+/// The status text for the keys; empty if there are none. `is_own_view` means that other clients get more of them.
+pub(super) fn status(lang: Lang, keys: KeyCounts, is_own_view: bool) -> String {
     let lost = (0 < keys.lost).then(|| text_with_count(lang, "data-lost", keys.lost));
     let first = match (keys.served, keys.unavailable) {
         (0, 0) => {
@@ -35,7 +35,7 @@ pub(super) fn status(lang: Lang, keys: KeyCounts, is_own: bool) -> String {
         (served, 0) => text_with_count(lang, "data-served", served),
         (_, count) => text_with_count(
             lang,
-            if is_own { "data-keys-unavailable.own" } else { "data-keys-unavailable" },
+            if is_own_view { "data-keys-unavailable.own" } else { "data-keys-unavailable" },
             count,
         ),
     };

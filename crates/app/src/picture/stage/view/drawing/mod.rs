@@ -24,21 +24,21 @@ use slotlab_engine::sim::availability::SlotStatus;
 /// The client runs at `client`, and the nodes that are `involved` in its request keep their discs.
 pub(crate) fn unlabelled(
     scene: &Scene<'_>,
-    runs: &[OwnedSlots],
+    slot_ranges: &[OwnedSlots],
     client: Place,
     involved: &[ContainerIx],
 ) -> (Stage, LabelLayout) {
-    let (ring, discs) = (scene.layout.ring, node::draw(scene, runs));
+    let (ring, discs) = (scene.layout.ring, node::draw(scene, slot_ranges));
     let (mut replication_lines, slot_connectors) =
-        (replication_links::replica_lines(scene), replication_links::master_lines(scene, runs));
+        (replication_links::replica_lines(scene), replication_links::master_lines(scene, slot_ranges));
     replication_lines.extend(
-        replication_links::unreachable_master_links(scene, runs)
+        replication_links::unreachable_master_links(scene, slot_ranges)
             .into_iter()
             .filter(|_| !scene.client.name.is_empty()),
     );
     let mut layout = occupied(scene, &discs);
-    replication_lines.iter().for_each(|rail| layout.avoid(rail.ends.0, rail.ends.1));
-    slot_connectors.iter().for_each(|stem| layout.avoid(stem.ends.0, stem.ends.1));
+    replication_lines.iter().for_each(|line| layout.avoid(line.ends.0, line.ends.1));
+    slot_connectors.iter().for_each(|connector| layout.avoid(connector.ends.0, connector.ends.1));
     let partition_lines = network_rules::draw(scene, client, &mut layout);
     let members = scene.members.0.iter().zip(&scene.layout.positions);
     let mut stage = Stage {
@@ -46,17 +46,17 @@ pub(crate) fn unlabelled(
         height: scene.size.1,
         ring,
         band: geometry::arc(ring.center, ring.radius, 0.0, 360.0),
-        arcs: ring::arcs(scene, runs),
+        arcs: ring::arcs(scene, slot_ranges),
         slot_selection: slot_selection::draw(scene),
         replication_lines,
         slot_connectors,
-        labels: partition_lines.iter().flat_map(|wall| wall.labels.clone()).collect(),
+        labels: partition_lines.iter().flat_map(|partition_line| partition_line.labels.clone()).collect(),
         partition_lines,
         discs,
         client: scene.client.clone(),
-        positions: members.map(|(member, seat)| (member.ix, seat.center, seat.radius)).collect(),
+        positions: members.map(|(member, position)| (member.ix, position.center, position.radius)).collect(),
         drawing: scene.partition_draft.is_some(),
-        aria_label: aria_label(scene, runs),
+        aria_label: aria_label(scene, slot_ranges),
         ..Stage::default()
     };
     if scene.layout.density() == Density::Ticks {
@@ -67,20 +67,20 @@ pub(crate) fn unlabelled(
 
 /// Draws each shard as a tick, unless it is selected or marked, or a node of it has failed or is involved.
 fn add_ticks(scene: &Scene<'_>, involved: &[ContainerIx], stage: &mut Stage) {
-    let (ring, members, seats) = (stage.ring, &scene.members.0, &scene.layout.positions);
-    let failed = (0..members.len()).filter(|it| {
+    let (ring, members, positions) = (stage.ring, &scene.members.0, &scene.layout.positions);
+    let kept_as_discs = (0..members.len()).filter(|it| {
         !members[*it].is_responsive()
             || scene.is_cut_off(*it)
             || involved.contains(&members[*it].ix)
     });
-    let failed: Vec<_> = failed.map(|node| seats[node].center).collect();
+    let kept_as_discs: Vec<_> = kept_as_discs.map(|node| positions[node].center).collect();
     for disc in stage.discs.iter_mut().filter(|it| {
         !it.selected
             && it.marks.iter().all(|mark| *mark == DiscMark::SecondRing)
-            && !failed.contains(&it.at)
+            && !kept_as_discs.contains(&it.at)
     }) {
         let node = members.iter().position(|it| it.ix == disc.ix);
-        let Some(node) = node.filter(|it| seats[*it].on_ring) else { continue };
+        let Some(node) = node.filter(|it| positions[*it].on_ring) else { continue };
         disc.class += " as-tick";
         let [from, to] = [-1.0, 12.0]
             .map(|it| ring.center.step_to(disc.at, ring.radius + ring.band_width / 2.0 + it));
@@ -96,23 +96,23 @@ fn add_ticks(scene: &Scene<'_>, involved: &[ContainerIx], stage: &mut Stage) {
 /// The initial label layout, with the nodes, their marks and the client sign reserved.
 fn occupied(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
     let ring = &scene.layout.ring;
-    let mut taken = LabelLayout::new(scene.size.0, scene.size.1);
+    let mut labels = LabelLayout::new(scene.size.0, scene.size.1);
     for disc in discs {
-        taken.reserve_disc(disc.at, disc.outer_radius());
+        labels.reserve_disc(disc.at, disc.outer_radius());
     }
     let [x, y, width, height] = scene.client.frame;
-    taken.reserve(Area { x, y, width, height });
+    labels.reserve(Area { x, y, width, height });
     let half = ring.band_width / 2.0;
-    taken.avoid_ring(ring.center, ring.radius - half, ring.radius + half);
-    taken
+    labels.avoid_ring(ring.center, ring.radius - half, ring.radius + half);
+    labels
 }
 
-fn aria_label(scene: &Scene<'_>, runs: &[OwnedSlots]) -> String {
-    let lost: u32 = runs.iter().filter(|run| !run.answer.is_up()).map(OwnedSlots::len).sum();
-    match lost {
+fn aria_label(scene: &Scene<'_>, slot_ranges: &[OwnedSlots]) -> String {
+    let unserved_slots: u32 = slot_ranges.iter().filter(|range| !range.answer.is_up()).map(OwnedSlots::len).sum();
+    match unserved_slots {
         0 if scene.blocked_links.stops_traffic() => word(scene.lang, "ring-split"),
-        0 if runs.iter().any(|run| run.answer == SlotStatus::HELD) => word(scene.lang, "ring-held"),
+        0 if slot_ranges.iter().any(|range| range.answer == SlotStatus::HELD) => word(scene.lang, "ring-held"),
         0 => word(scene.lang, "ring-whole"),
-        _ => text(scene.lang, "ring-holes", &[("count", u64::from(lost).into())]),
+        _ => text(scene.lang, "ring-holes", &[("count", u64::from(unserved_slots).into())]),
     }
 }

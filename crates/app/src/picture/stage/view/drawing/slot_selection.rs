@@ -24,8 +24,8 @@ pub(super) fn draw(scene: &Scene<'_>) -> Option<SlotSelectionView> {
     let (from, to) = (angle_of(first), angle_of(last + 1));
     // One slot is thinner than a line.
     let middle = (from + to) / 2.0;
-    let least = (6.0 / ring.radius).to_degrees();
-    let (from, to) = (from.min(middle - least), to.max(middle + least));
+    let min_half_angle = (6.0 / ring.radius).to_degrees();
+    let (from, to) = (from.min(middle - min_half_angle), to.max(middle + min_half_angle));
     let half = ring.band_width / 2.0 + 4.0;
     let at = ring.center.polar(middle, ring.radius);
     Some(SlotSelectionView {
@@ -76,17 +76,17 @@ fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
         ("first", u64::from(selection.owner_range.0).into()),
         ("last", u64::from(selection.owner_range.1).into()),
     ];
-    let sub = if selection.key.is_some() { "hand-key-of" } else { "hand-part-of" };
-    let all = selection.slots == selection.owner_range;
-    let much = |chosen: bool, count: u16| {
+    let subtitle_id = if selection.key.is_some() { "hand-key-of" } else { "hand-part-of" };
+    let is_whole_range = selection.slots == selection.owner_range;
+    let range_choice = |selects_whole: bool, count: u16| {
         let label = text(lang, "hand-count", &[("count", u64::from(count).into())]);
-        (label, chosen == all, Message::Slots(SlotsMessage::SelectWholeRange(chosen)))
+        (label, selects_whole == is_whole_range, Message::Slots(SlotsMessage::SelectWholeRange(selects_whole)))
     };
-    let whole = selection.owner_range.1 - selection.owner_range.0 + 1;
+    let range_size = selection.owner_range.1 - selection.owner_range.0 + 1;
     MoveCard {
         title: title(scene, selection),
         key: selection.key.clone(),
-        subtitle: if selection.owner.is_some() { text(lang, sub, &args) } else { String::new() },
+        subtitle: if selection.owner.is_some() { text(lang, subtitle_id, &args) } else { String::new() },
         description: if selection.targets.is_empty() {
             refusal_reason(scene, selection)
         } else {
@@ -103,7 +103,7 @@ fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
             })
             .collect(),
         range_choices: if selection.is_partial() && !selection.targets.is_empty() {
-            vec![much(false, DEFAULT_SELECTION_SIZE), much(true, whole)]
+            vec![range_choice(false, DEFAULT_SELECTION_SIZE), range_choice(true, range_size)]
         } else {
             Vec::new()
         },

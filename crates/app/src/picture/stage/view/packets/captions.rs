@@ -27,7 +27,7 @@ const MAX_CAPTIONS: usize = 6;
 pub(super) fn place_captions(
     (flying, arrived): (&[VisiblePacket], &[VisiblePacket]),
     router: PacketRouter<'_>,
-    speech: &dyn PacketTexts,
+    texts: &dyn PacketTexts,
 ) -> Vec<PacketCaption> {
     let flying = flying.iter().map(|packet| (packet, false));
     let packets = flying.chain(arrived.iter().map(|packet| (packet, true)));
@@ -39,28 +39,28 @@ pub(super) fn place_captions(
     let PacketRouter { center, labels: stage_labels, .. } = router;
     let mut layout = stage_labels.clone();
     for (packet, _) in &important {
-        let way = route(packet, router);
-        let at = |nth: u32| way.at(f64::from(nth) / 6.0);
+        let path = route(packet, router);
+        let at = |nth: u32| path.at(f64::from(nth) / 6.0);
         (0..6).for_each(|nth| layout.avoid(at(nth), at(nth + 1)));
     }
-    let mut all: Vec<PacketCaption> = Vec::new();
+    let mut captions: Vec<PacketCaption> = Vec::new();
     for (packet, has_arrived) in important {
         let key = (packet.ends.0, packet.glyph);
-        if all.len() == MAX_CAPTIONS || all.iter().any(|said| said.key == key) {
+        if captions.len() == MAX_CAPTIONS || captions.iter().any(|caption| caption.key == key) {
             continue;
         }
-        let Some([description, more]) = speech.words(packet, has_arrived) else { continue };
+        let Some([description, effect]) = texts.words(packet, has_arrived) else { continue };
         let lines = vec![
             LabelLine::new(description, Typeface::Bold, ""),
-            LabelLine::new(more, Typeface::Small, "sec"),
+            LabelLine::new(effect, Typeface::Small, "sec"),
         ];
         let words = LabelText::new(lines).beside(packet.from.0).without_overlap();
         // Close to the disc, or beyond what is drawn around it.
         let (at, radius) = packet.from;
-        let spots = [around(at, radius, center), around(at, radius + 14.0, center)].concat();
+        let positions = [around(at, radius, center), around(at, radius + 14.0, center)].concat();
         let label =
-            layout.place(&words, &spots).or_else(|| layout.place(&words.shorter()?, &spots));
-        all.extend(label.map(|label| PacketCaption { key, label, has_arrived }));
+            layout.place(&words, &positions).or_else(|| layout.place(&words.shorter()?, &positions));
+        captions.extend(label.map(|label| PacketCaption { key, label, has_arrived }));
     }
-    all
+    captions
 }

@@ -51,11 +51,11 @@ impl<'a> PacketFilter<'a> {
         }
     }
 
-    pub(crate) fn shows(&self, note: &PacketInfo) -> bool {
-        match note.kind {
-            _ if !is_between_servers(self.run, note) => false,
-            _ if self.figure.as_ref().is_some_and(|it| it.hides(self.run, note)) => false,
-            _ if self.shows_all || note.lost_at.is_some() => true,
+    pub(crate) fn shows(&self, packet: &PacketInfo) -> bool {
+        match packet.kind {
+            _ if !is_between_servers(self.run, packet) => false,
+            _ if self.figure.as_ref().is_some_and(|it| it.hides(self.run, packet)) => false,
+            _ if self.shows_all || packet.lost_at.is_some() => true,
             PacketKind::Bus(MessageKind::Ping | MessageKind::Pong) => self.is_narrated,
             PacketKind::Bus(MessageKind::Update) => self.is_narrated || !self.is_busy,
             PacketKind::Bus(_) => true,
@@ -75,18 +75,18 @@ struct FigureFilter {
 }
 
 impl FigureFilter {
-    fn hides(&self, run: &Run, note: &PacketInfo) -> bool {
-        let (Place::Container(from), Place::Container(to)) = (note.from, note.to) else {
+    fn hides(&self, run: &Run, packet: &PacketInfo) -> bool {
+        let (Place::Container(from), Place::Container(to)) = (packet.from, packet.to) else {
             return false;
         };
         let is_to_voter =
             run.world().node(to).is_some_and(|it| !it.cluster().me().slots().is_empty());
-        match note.kind {
-            _ if self.first_uncaptioned_at.is_some_and(|it| it <= note.sent_at) => true,
+        match packet.kind {
+            _ if self.first_uncaptioned_at.is_some_and(|it| it <= packet.sent_at) => true,
             PacketKind::Bus(MessageKind::Ping) => true,
             // Only the PONG that announces a promotion is news.
             PacketKind::Bus(MessageKind::Pong) => {
-                !is_to_voter || promoted_at(run, from, note.sent_at) != Some(note.sent_at)
+                !is_to_voter || promoted_at(run, from, packet.sent_at) != Some(packet.sent_at)
             }
             PacketKind::Bus(MessageKind::Fail | MessageKind::AuthRequest) => {
                 !is_to_voter || self.has_vote_arrows
@@ -97,8 +97,8 @@ impl FigureFilter {
     }
 }
 
-fn is_between_servers(run: &Run, note: &PacketInfo) -> bool {
-    [note.from, note.to]
+fn is_between_servers(run: &Run, packet: &PacketInfo) -> bool {
+    [packet.from, packet.to]
         .iter()
         .all(|it| matches!(it, Place::Container(ix) if run.shown_servers().contains(ix)))
 }

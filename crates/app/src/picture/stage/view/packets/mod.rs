@@ -48,55 +48,55 @@ const MAX_IN_FLIGHT: usize = 64;
 /// The maximum number of ghosts. At high speeds gossip would otherwise cover the ring.
 const MAX_GHOSTS: usize = 28;
 
-/// Draws the packets in flight and those that have arrived. If `still` is set, nothing may move, so a packet in flight
+/// Draws the packets in flight and those that have arrived. With `is_still`, nothing may move, so a packet in flight
 /// is an arrow with its symbol halfway. Captions avoid the areas that `router` marks as occupied.
 pub(crate) fn draw(
     mut flying: Vec<VisiblePacket>,
     mut arrived: Vec<VisiblePacket>,
     router: PacketRouter<'_>,
-    still: bool,
-    speech: &dyn PacketTexts,
+    is_still: bool,
+    texts: &dyn PacketTexts,
 ) -> Packets {
-    for (packets, most) in [(&mut flying, MAX_IN_FLIGHT), (&mut arrived, MAX_GHOSTS)] {
+    for (packets, max_count) in [(&mut flying, MAX_IN_FLIGHT), (&mut arrived, MAX_GHOSTS)] {
         packets.arrange_by(|packet| (packet.glyph.rank(), std::cmp::Reverse(packet.id)));
-        packets.truncate(most);
+        packets.truncate(max_count);
     }
     let mut flights: Vec<Flight> = flying
         .iter()
-        .map(|packet| if still { arrow(packet, router) } else { flight(packet, router) })
+        .map(|packet| if is_still { arrow(packet, router) } else { flight(packet, router) })
         .collect();
     let mut ghosts: Vec<ArrivedPacket> =
         arrived.iter().map(|packet| ghost(packet, router)).collect();
     for (flight, packet) in flights.iter_mut().zip(&flying) {
-        flight.title = speech.title(packet);
-        flight.explanation = speech.means(packet);
+        flight.title = texts.title(packet);
+        flight.explanation = texts.means(packet);
     }
     for (ghost, packet) in ghosts.iter_mut().zip(&arrived) {
-        ghost.title = speech.title(packet);
+        ghost.title = texts.title(packet);
     }
-    let captions = captions::place_captions((&flying, &arrived), router, speech);
+    let captions = captions::place_captions((&flying, &arrived), router, texts);
     Packets { flights, arrived: ghosts, captions, is_paused: false }
 }
 
 /// The path of a packet, from the edge of one disc to the other.
 pub(crate) fn route(packet: &VisiblePacket, router: PacketRouter<'_>) -> PacketPath {
-    let clear = if packet.glyph.is_routine() { 5.0 } else { 12.0 };
-    router.route(packet.from.0, packet.to.0).trimmed(packet.from.1 + clear, packet.to.1 + clear)
+    let clearance = if packet.glyph.is_routine() { 5.0 } else { 12.0 };
+    router.route(packet.from.0, packet.to.0).trimmed(packet.from.1 + clearance, packet.to.1 + clearance)
 }
 
-fn rotation(glyph: Glyph, way: &PacketPath, share: f64) -> f64 {
-    if glyph.is_directional() { way.direction(share) } else { 0.0 }
+fn rotation(glyph: Glyph, trajectory: &PacketPath, share: f64) -> f64 {
+    if glyph.is_directional() { trajectory.direction(share) } else { 0.0 }
 }
 
 fn flight(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
-    let way = route(packet, router);
-    let at = way.at(packet.progress);
-    let (path_behind, path_ahead) = way.split(packet.progress);
+    let trajectory = route(packet, router);
+    let at = trajectory.at(packet.progress);
+    let (path_behind, path_ahead) = trajectory.split(packet.progress);
     Flight {
         id: packet.id,
         glyph: packet.glyph,
         at,
-        rotation: rotation(packet.glyph, &way, packet.progress),
+        rotation: rotation(packet.glyph, &trajectory, packet.progress),
         path_behind,
         path_ahead,
         arrowhead: None,
@@ -108,15 +108,15 @@ fn flight(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
 }
 
 fn arrow(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
-    let way = route(packet, router);
-    let tip = format!("{} rotate({:.0})", way.at(1.0).translate(), way.direction(1.0));
-    let at = way.at(0.5);
+    let trajectory = route(packet, router);
+    let tip = format!("{} rotate({:.0})", trajectory.at(1.0).translate(), trajectory.direction(1.0));
+    let at = trajectory.at(0.5);
     Flight {
         id: packet.id,
         glyph: packet.glyph,
         at,
-        rotation: rotation(packet.glyph, &way, 0.5),
-        path_behind: way.path(),
+        rotation: rotation(packet.glyph, &trajectory, 0.5),
+        path_behind: trajectory.path(),
         path_ahead: String::new(),
         arrowhead: Some(tip),
         title: String::new(),
@@ -127,20 +127,20 @@ fn arrow(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
 }
 
 fn ghost(packet: &VisiblePacket, router: PacketRouter<'_>) -> ArrivedPacket {
-    let way = route(packet, router);
+    let trajectory = route(packet, router);
     // A packet that a partition dropped ends at the wall.
     let share = if packet.is_dropped {
-        router.first_crossing(&way).unwrap_or(packet.progress)
+        router.first_crossing(&trajectory).unwrap_or(packet.progress)
     } else {
         1.0
     };
-    let at = way.at(share);
+    let at = trajectory.at(share);
     ArrivedPacket {
         key: (packet.id, packet.ends_at),
         glyph: packet.glyph,
         at,
-        rotation: rotation(packet.glyph, &way, share),
-        trail: if packet.is_dropped { way.split(share).0 } else { way.path() },
+        rotation: rotation(packet.glyph, &trajectory, share),
+        trail: if packet.is_dropped { trajectory.split(share).0 } else { trajectory.path() },
         is_dropped: packet.is_dropped,
         trail_class: match (packet.glyph.is_important(), packet.is_error) {
             (true, _) => "trail loud",

@@ -39,7 +39,7 @@ pub fn drawn_branches(run: &Run) -> Vec<BranchView> {
 pub fn label(session: &Session, run: &Run) -> BranchesLabel {
     let branches: Vec<BranchView> = run.branch_views().collect();
     let current = run.timeline().current_branch();
-    let Some(here) =
+    let Some(current_index) =
         branches.iter().position(|branch| branch.id == current).filter(|_| 1 < branches.len())
     else {
         return BranchesLabel::default();
@@ -56,7 +56,7 @@ pub fn label(session: &Session, run: &Run) -> BranchesLabel {
     BranchesLabel {
         text: text(session.page.lang, "run-number", &[("number", run.number_of(current).into())]),
         all,
-        next: Some(branches[(here + 1) % branches.len()].id),
+        next: Some(branches[(current_index + 1) % branches.len()].id),
     }
 }
 
@@ -79,22 +79,22 @@ fn draw_branch(
     branch: &BranchView,
     name: String,
 ) -> Option<OtherBranch> {
-    let parted = run.timeline().fork_time(run.timeline().current_branch(), branch.id)?;
+    let forked_at = run.timeline().fork_time(run.timeline().current_branch(), branch.id)?;
     let y = FIRST_BRANCH_Y + BRANCH_SPACING * row as f64;
-    let ends = (view.x(parted), view.x(branch.horizon).max(view.x(parted) + MIN_BRANCH_LENGTH));
+    let ends = (view.x(forked_at), view.x(branch.horizon).max(view.x(forked_at) + MIN_BRANCH_LENGTH));
     let marks =
-        marks::marks(view, session.page.lang, run, run.all_branch_data.get(branch.id.0)?, parted);
-    let services = run.timeline().availability_of(branch.id);
-    let mut disruptions = marks::disruptions(view, services, branch.horizon);
+        marks::marks(view, session.page.lang, run, run.all_branch_data.get(branch.id.0)?, forked_at);
+    let samples = run.timeline().availability_of(branch.id);
+    let mut disruptions = marks::disruptions(view, samples, branch.horizon);
     disruptions.retain_mut(|window| {
         window.from = window.from.max(ends.0);
         window.from < window.to
     });
-    let args = [("name", Arg::from(name.as_str())), ("at", seconds(run.zero(), parted).into())];
+    let args = [("name", Arg::from(name.as_str())), ("at", seconds(run.zero(), forked_at).into())];
     let aria_label = text(session.page.lang, "run-spoken", &args);
     let NameLabel { name, at: name_x, anchor, extent: click_range } =
         place_name(name, ends, &marks, view.width);
-    let is_fork_visible = view.shows(parted);
+    let is_fork_visible = view.shows(forked_at);
     Some(OtherBranch {
         id: branch.id,
         y,
@@ -124,25 +124,25 @@ const GAP: f64 = 12.0;
 /// Places a branch's name after its end, before its start, or between two of its marks: in the first of these places
 /// where it fits, or else in the widest, where it is truncated.
 fn place_name(name: String, (from, to): (f64, f64), marks: &[TrackMark], width: f64) -> NameLabel {
-    let behind = (to + GAP, width - GAP);
-    let before = (GAP, from - GAP);
+    let after_end = (to + GAP, width - GAP);
+    let before_start = (GAP, from - GAP);
     let edges: Vec<f64> = [from + MIN_BRANCH_LENGTH]
         .into_iter()
         .chain(marks.iter().map(|m| m.x))
         .chain([to])
         .collect();
     let between = edges.windows(2).map(|pair| (pair[0] + GAP, pair[1] - GAP));
-    let places: Vec<(f64, f64)> = [behind, before].into_iter().chain(between).collect();
-    let room = |place: &(f64, f64)| place.1 - place.0;
-    let wanted = width_of(&name);
-    let widest = places.iter().max_by(|a, b| room(a).total_cmp(&room(b)));
-    let place = places.iter().find(|place| wanted <= room(place)).or(widest).unwrap_or(&behind);
-    let (name, wide) = fit(name, room(place));
-    let extent = (from.min(place.0), to.max(place.0 + wide));
-    if *place == before {
-        NameLabel { name, at: place.1, anchor: "end", extent: (place.1 - wide, to) }
+    let gaps: Vec<(f64, f64)> = [after_end, before_start].into_iter().chain(between).collect();
+    let room = |gap: &(f64, f64)| gap.1 - gap.0;
+    let needed = width_of(&name);
+    let widest = gaps.iter().max_by(|a, b| room(a).total_cmp(&room(b)));
+    let gap = gaps.iter().find(|gap| needed <= room(gap)).or(widest).unwrap_or(&after_end);
+    let (name, name_width) = fit(name, room(gap));
+    let extent = (from.min(gap.0), to.max(gap.0 + name_width));
+    if *gap == before_start {
+        NameLabel { name, at: gap.1, anchor: "end", extent: (gap.1 - name_width, to) }
     } else {
-        NameLabel { name, at: place.0, anchor: "", extent }
+        NameLabel { name, at: gap.0, anchor: "", extent }
     }
 }
 
@@ -153,18 +153,18 @@ fn width_of(text: &str) -> f64 {
 
 /// As much of `text` as fits, and how wide that is, in pixels.
 fn fit(text: String, room: f64) -> (String, f64) {
-    let wide = width_of(&text);
-    if wide <= room {
-        return (text, wide);
+    let text_width = width_of(&text);
+    if text_width <= room {
+        return (text, text_width);
     }
-    let mut cut = String::new();
+    let mut shortened = String::new();
     for c in text.chars() {
-        if room < width_of(&cut) + 24.0 {
+        if room < width_of(&shortened) + 24.0 {
             break;
         }
-        cut.push(c);
+        shortened.push(c);
     }
-    let cut = format!("{}…", cut.trim_end());
-    let wide = width_of(&cut);
-    (cut, wide)
+    let shortened = format!("{}…", shortened.trim_end());
+    let text_width = width_of(&shortened);
+    (shortened, text_width)
 }

@@ -28,63 +28,63 @@ pub(super) fn marks(
     data: &BranchData,
     since: Time,
 ) -> Vec<TrackMark> {
-    let mark = |at, (part, name): (_, String), of| {
+    let mark = |at, (symbol, name): (_, String), chapter_index| {
         let args = [("name", Arg::from(name)), ("at", seconds(run.zero(), at).into())];
         TrackMark {
             x: view.x(at),
             at,
-            phase: part,
-            chapter: of,
+            phase: symbol,
+            chapter: chapter_index,
             text: text(lang, "chapter-go", &args),
         }
     };
-    let mut all: Vec<TrackMark> = Vec::new();
-    for (story, told) in data.stories.visible() {
-        for (place, chapter) in told.chapters.iter().enumerate() {
-            let part = chapter_symbols::of(chapter.kind, told.fault);
-            let of = (story, place);
-            let goes_on =
-                all.last().is_some_and(|last| last.chapter.0 == story && last.phase == part);
-            if !goes_on && since <= chapter.at && view.shows(chapter.at) {
-                all.push(mark(chapter.at, (part, part.name(lang)), of));
+    let mut candidates: Vec<TrackMark> = Vec::new();
+    for (story, source) in data.stories.visible() {
+        for (chapter_nth, chapter) in source.chapters.iter().enumerate() {
+            let symbol = chapter_symbols::of(chapter.kind, source.fault);
+            let chapter_index = (story, chapter_nth);
+            let repeats_phase =
+                candidates.last().is_some_and(|last| last.chapter.0 == story && last.phase == symbol);
+            if !repeats_phase && since <= chapter.at && view.shows(chapter.at) {
+                candidates.push(mark(chapter.at, (symbol, symbol.name(lang)), chapter_index));
             }
         }
     }
-    for (story, told) in data.operations.all() {
-        for (nth, &(at, phase)) in told.chapters.iter().enumerate() {
+    for (story, source) in data.operations.all() {
+        for (nth, &(at, phase)) in source.chapters.iter().enumerate() {
             if since <= at && view.shows(at) {
-                all.push(mark(at, operation::label(lang, phase), (story, nth)));
+                candidates.push(mark(at, operation::label(lang, phase), (story, nth)));
             }
         }
     }
-    all.arrange_by(|mark| {
+    candidates.arrange_by(|mark| {
         (data.operations.get(mark.chapter.0).is_some(), mark.phase.rank(), mark.at)
     });
-    let mut kept: Vec<TrackMark> = Vec::new();
-    for mark in all {
-        match kept.iter_mut().find(|other| (other.x - mark.x).abs() < MIN_MARK_DISTANCE) {
+    let mut spaced: Vec<TrackMark> = Vec::new();
+    for mark in candidates {
+        match spaced.iter_mut().find(|other| (other.x - mark.x).abs() < MIN_MARK_DISTANCE) {
             Some(other) => other.text = format!("{}. {}", other.text, mark.text),
-            None => kept.push(mark),
+            None => spaced.push(mark),
         }
     }
     // Sort by time, which is the order for keyboard navigation.
-    kept.arrange_by(|mark| mark.at);
-    kept
+    spaced.arrange_by(|mark| mark.at);
+    spaced
 }
 
 /// The periods of reduced service after the cluster first served all slots. `until` is the end of the branch's
 /// simulated time.
 pub(super) fn disruptions(
     view: &TimelineView,
-    services: &[(Time, SlotAvailability)],
+    all_samples: &[(Time, SlotAvailability)],
     until: Time,
 ) -> Vec<DisruptionSpan> {
-    let whole = services.iter().position(|(_, service)| service.served() == u32::from(Slot::COUNT));
-    let samples = &services[whole.unwrap_or(services.len())..];
+    let first_served = all_samples.iter().position(|(_, availability)| availability.served() == u32::from(Slot::COUNT));
+    let samples = &all_samples[first_served.unwrap_or(all_samples.len())..];
     let ends = samples.iter().skip(1).map(|(at, _)| *at).chain([until]);
     let mut windows: Vec<DisruptionSpan> = Vec::new();
-    for ((from, service), to) in samples.iter().zip(ends) {
-        let Some(kind) = disruption_kind(service) else { continue };
+    for ((from, availability), to) in samples.iter().zip(ends) {
+        let Some(kind) = disruption_kind(availability) else { continue };
         let (from, to) = (view.x(*from), view.x(to));
         match windows.last_mut() {
             Some(last) if last.kind == kind && from - last.to < 1.0 => last.to = to,
@@ -95,11 +95,11 @@ pub(super) fn disruptions(
     windows
 }
 
-fn disruption_kind(service: &SlotAvailability) -> Option<DisruptionKind> {
-    match service.served() {
+fn disruption_kind(availability: &SlotAvailability) -> Option<DisruptionKind> {
+    match availability.served() {
         0 => Some(DisruptionKind::FullOutage),
         all if all == u32::from(Slot::COUNT) => {
-            (!service.cut_off.is_empty()).then_some(DisruptionKind::Partition)
+            (!availability.cut_off.is_empty()).then_some(DisruptionKind::Partition)
         }
         _ => Some(DisruptionKind::PartialOutage),
     }

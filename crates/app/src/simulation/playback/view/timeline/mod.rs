@@ -35,18 +35,18 @@ pub fn draw(session: &Session) -> TimelineView {
     view.ticks = ticks(&view, run);
     (view.latest_x, view.until) = (view.x(horizon), horizon);
     // While a pre-simulated prediction plays, show nothing beyond the cursor, which would reveal the outcome.
-    let (services, until) = if session.is_watching_prediction() {
+    let (samples, until) = if session.is_watching_prediction() {
         (run.timeline().availability(), run.world().now())
     } else {
         (run.timeline().availability_of(run.timeline().current_branch()), horizon)
     };
-    view.disruptions = marks::disruptions(&view, services, until);
+    view.disruptions = marks::disruptions(&view, samples, until);
     view.marks = marks::marks(&view, lang, run, run.branch_data(), run.start());
     view.marks.retain(|mark| mark.at <= until);
     view.writes = writes::draw(&view, session, run);
     view.branches = branches::draw(&view, session, run);
-    let quiet = view.marks.is_empty() && view.writes.ticks.is_empty() && !is_zoomed;
-    if quiet
+    let has_no_marks = view.marks.is_empty() && view.writes.ticks.is_empty() && !is_zoomed;
+    if has_no_marks
         && run.index().key_workloads().is_empty()
         && is_clear(&view, run, &word(lang, "timeline-empty"))
     {

@@ -27,16 +27,16 @@ impl<'a> Names<'a> {
             run.branch_views().filter_map(|branch| Some((branch.id, action(lang, run, &branch)?)));
         let first: BTreeMap<BranchId, (String, Time)> = actions.gather();
         // Of two branches that begin alike, the one that goes on differently is named after that.
-        let distinct = |(id, own): (&BranchId, &(String, Time))| {
-            let twins = first.iter().filter(|it| it.0 != id && it.1 == own);
+        let distinguish = |(id, naming_action): (&BranchId, &(String, Time))| {
+            let twins = first.iter().filter(|it| it.0 != id && it.1 == naming_action);
             let log = run.timeline().log_of(*id);
             let common =
                 |other: &[Entry]| log.iter().zip(other).take_while(|it| it.0 == it.1).count();
             let from = twins.map(|it| common(run.timeline().log_of(*it.0))).max();
             let later = from.and_then(|from| first_action(lang, run, &log[from..]));
-            (*id, later.unwrap_or_else(|| own.clone()))
+            (*id, later.unwrap_or_else(|| naming_action.clone()))
         };
-        Names { lang, run, actions: first.iter().map(distinct).gather() }
+        Names { lang, run, actions: first.iter().map(distinguish).gather() }
     }
 
     /// The name of a branch. It includes the time if another branch had the same action at a different time.
@@ -73,13 +73,13 @@ fn first_action(lang: Lang, run: &Run, entries: &[Entry]) -> Option<(String, Tim
 /// child diverges.
 fn shared_entry_count(run: &Run, branch: &BranchView) -> usize {
     let log = run.timeline().log_of(branch.id);
-    let until = |at| log.partition_point(|entry| entry.at < at);
+    let count_before = |at| log.partition_point(|entry| entry.at < at);
     let Some((from, at)) = branch.forked_from else {
-        let left = run
+        let first_fork = run
             .branch_views()
             .find_map(|other| other.forked_from.filter(|(from, _)| *from == branch.id));
-        return left.map_or(0, |(_, at)| until(at));
+        return first_fork.map_or(0, |(_, at)| count_before(at));
     };
-    let (before, place) = (run.timeline().log_of(from), until(at));
-    place + (place..log.len()).take_while(|&place| log.get(place) == before.get(place)).count()
+    let (parent_log, log_index) = (run.timeline().log_of(from), count_before(at));
+    log_index + (log_index..log.len()).take_while(|&log_index| log.get(log_index) == parent_log.get(log_index)).count()
 }

@@ -58,18 +58,19 @@ pub(super) fn draw(view: &TimelineView, session: &Session, run: &Run) -> WritesR
 /// The applications' writes that are waiting, were applied twice, or failed but were applied.
 pub(crate) fn flagged(view: &TimelineView, lang: Lang, run: &Run) -> FlaggedWrites {
     let (calls, now) = (run.application_calls(), run.world().now());
-    let bound = if 0 < run.world().history().dropped() { "≥ " } else { "" };
+    let at_least = if 0 < run.world().history().dropped() { "≥ " } else { "" };
     let mut flagged = FlaggedWrites::default();
     for (flag, count) in count_flags(&calls, now) {
         let shown = calls.clone().filter(|it| has_flag(it, flag, now) && view.shows(it.started_at));
         flagged.ticks.extend(shown.map(|call| (view.x(call.started_at), flag)));
         let count = wording::flag(lang, "application-flag-count", (flag, count));
-        flagged.legend.push((flag, format!("{bound}{count}")));
+        flagged.legend.push((flag, format!("{at_least}{count}")));
     }
     flagged.ticks.dedup_by(|next, kept| next.1 == kept.1 && next.0 - kept.0 < MIN_TICK_DISTANCE);
     flagged
 }
 
+/// Adds a tick, or merges it into a recent one nearby, which then shows the worse result.
 fn add(ticks: &mut Vec<(f64, WriteResult)>, x: f64, result: WriteResult) {
     let mut near = ticks.iter_mut().rev().take(64);
     match near.find(|(other, _)| (x - *other).abs() < MIN_TICK_DISTANCE) {
