@@ -21,7 +21,6 @@ use crate::simulation::run::branch_switch::RunMark;
 use crate::simulation::run::hosts::guess_matters;
 use crate::simulation::run::{Run, action_impact, replay};
 use crate::simulation::server_version;
-use crate::tools::what_if::Watching;
 use crate::{Notice, Session};
 use slotlab_client_tools::compose::lab::LAB_FILE;
 use slotlab_client_tools::compose::labs::{BuiltInLab, LABS};
@@ -32,7 +31,7 @@ use slotlab_common::model::{Config, Spec};
 use slotlab_engine::script::fingerprint;
 use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
-use slotlab_ui_protocol::page::{ConsoleTab, Panel, StageKind, Topic};
+use slotlab_ui_protocol::page::{ConsoleTab, Panel, Topic};
 
 use slotlab_engine::timeline::{Recording, RecordingContext};
 

@@ -3,44 +3,9 @@
 use crate::Session;
 use crate::address::Audience;
 use crate::address::query;
-use crate::classroom::draft::{CheckStatus, ExerciseDraft};
-use crate::controls::nodes::cluster::{self, Blocker};
-use crate::effects::Effect;
-use crate::formats::{Lesson, LessonLine, Submission, Task};
-use crate::labs::config_sync;
-use crate::labs::config_sync::ConfigSync;
-use crate::labs::opening::{Opening, RecordingOrigin};
-use crate::labs::storage::last_moment;
-use crate::labs::undo::history::Transition;
-use crate::labs::undo::page_steps::Depth;
-use crate::labs::undo::user_action::UserAction;
-use crate::lessons::attempt::StudentAttempt;
-use crate::lessons::lab_tours::Tour;
-use crate::lessons::resume::WorkRevision;
-use crate::lessons::{LessonVisit, lab_tours};
-use crate::picture::navigation;
 use crate::picture::navigation::default_view;
 use crate::simulation::application;
-use crate::simulation::client_side;
-use crate::simulation::console::shell::suggest::Suggestion;
-use crate::simulation::console::terminal::Foreground;
-use crate::simulation::current_client::CurrentClient;
-use crate::simulation::ids::RunRef;
-use crate::simulation::narration::current_story::NarrationItem;
-use crate::simulation::partition::NetworkPartition;
-use crate::simulation::run::Run;
-use crate::simulation::run::incident::Incident;
-use slotlab_client_tools::client::ClientConfig;
-use slotlab_common::model::Profile;
-use slotlab_common::model::spec::ContainerIx;
-use slotlab_engine::timeline::link::MAX_LINK_LEN;
-use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::page::{NarrationPace, StageKind, Topic};
-use slotlab_ui_protocol::view::bar::{ControlTab, Sections};
-use slotlab_ui_protocol::view::navigation::SideTab;
-use slotlab_ui_protocol::view::screen::ScreenOptions;
-use slotlab_what_if::analysis::remedy::Remedies;
-use slotlab_what_if::checks::CheckContext;
+use slotlab_ui_protocol::page::Topic;
 
 impl Session {
     /// The page's query string, including the `?`; empty for the default topic and view.

@@ -1,8 +1,6 @@
 //! Read-only queries on a session, for views and tests. Most delegate to one feature.
 
 use crate::Session;
-use crate::address::Audience;
-use crate::address::query;
 use crate::classroom::draft::{CheckStatus, ExerciseDraft};
 use crate::controls::nodes::cluster::{self, Blocker};
 use crate::effects::Effect;
@@ -19,8 +17,6 @@ use crate::lessons::lab_tours::Tour;
 use crate::lessons::resume::WorkRevision;
 use crate::lessons::{LessonVisit, lab_tours};
 use crate::picture::navigation;
-use crate::picture::navigation::default_view;
-use crate::simulation::application;
 use crate::simulation::client_side;
 use crate::simulation::console::shell::suggest::Suggestion;
 use crate::simulation::console::terminal::Foreground;

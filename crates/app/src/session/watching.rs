@@ -1,36 +1,12 @@
 //! Plays a run that What if has made from a copy of the cluster, and returns from it.
 
 use crate::effects::{Effect, HistoryUpdate};
-use crate::labs::editor::Editor;
-use crate::labs::incoming_files;
-use crate::labs::opening::{Opening, OpeningReplay, RecordingOrigin};
 use crate::labs::sharing::shared_run::SharedRun;
-use crate::labs::storage::lab_format::Lab;
-use crate::labs::store::ParkedRun;
-use crate::labs::undo::history::Transition;
-use crate::labs::undo::user_action::UserAction;
-use crate::simulation::console::queue::CommandQueue;
-use crate::simulation::console::shell::direct::is_plain_up;
-use crate::simulation::ids::RunRef;
-use crate::simulation::narration::current_story::NarrationState;
-use crate::simulation::playback::zoom::TimelineZoom;
-use crate::simulation::run::branch_switch::RunMark;
-use crate::simulation::run::hosts::guess_matters;
-use crate::simulation::run::{Run, action_impact, replay};
-use crate::simulation::server_version;
+use crate::simulation::run::Run;
 use crate::tools::what_if::Watching;
-use crate::{Notice, Session};
-use slotlab_client_tools::compose::lab::LAB_FILE;
-use slotlab_client_tools::compose::labs::{BuiltInLab, LABS};
-use slotlab_client_tools::compose::server_choice::{self, ServerChoice};
-use slotlab_client_tools::compose::{Files, hosts, labs, print};
-use slotlab_common::i18n::Lang;
-use slotlab_common::model::{Config, Spec};
-use slotlab_engine::script::fingerprint;
-use slotlab_engine::sim::{Action, Place};
-use slotlab_engine::timeline::{Recording, RecordingContext};
-use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
-use slotlab_ui_protocol::page::{ConsoleTab, Panel, StageKind, Topic};
+use crate::Session;
+use slotlab_client_tools::compose::Files;
+use slotlab_ui_protocol::page::{StageKind, Topic};
 
 impl Session {
     /// Plays a remedy or a run of the topic "What if" from its beginning, in a lab that is in no list.

@@ -6,12 +6,11 @@ mod prediction;
 
 use super::{course_steps, lab, presentation, stage};
 use crate::effects::Effect;
-use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson, LessonLine, Task};
+use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson, LessonLine};
 use crate::labs::undo::history::UndoHistory;
 use crate::lessons::bookmark::Bookmark;
 use crate::lessons::{
-    ActiveLesson, LessonVisit, PartPhase, PartStart, PredictionRun, StudentAttempt,
-    with_check_context,
+    ActiveLesson, LessonVisit, PartPhase, PartStart, StudentAttempt,
 };
 use crate::simulation::console::shell::suggest::Suggestion;
 use crate::simulation::ids::RunRef;
@@ -22,9 +21,7 @@ use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::primitives::Seed;
 use slotlab_engine::timeline::RecordingContext;
 use slotlab_ui_protocol::messages::lessons::LessonsMessage;
-use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::{Dialog, StageKind};
-use slotlab_what_if::checks::CheckContext;
 
 /// Wall-clock microseconds after the last narrated event, after which the rest of a prediction is skipped.
 const SKIP_REST_AFTER_US: u64 = 2_500_000;

@@ -9,6 +9,7 @@ use super::terminal::Foreground;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_engine::sim::AwaitedInput;
 use slotlab_engine::sim::terminal::docker::lifecycle::{LifecycleStep, StepCompletion};
 use slotlab_engine::sim::{Action, ContainerEvent, EntryKind};
 use std::collections::VecDeque;
@@ -121,8 +122,8 @@ fn is_answer(command: &Command) -> bool {
 /// Whether the foreground program is waiting for the answer to a question rather than for a command.
 pub(crate) fn is_question(run: &Run) -> bool {
     let Some(Foreground::Cli(client)) = run.foreground() else { return false };
-    let prompt = run.world().clients().find(|view| view.id == client).and_then(|view| view.prompt);
-    prompt.is_some_and(|prompt| !prompt.ends_with("> ") && !prompt.ends_with("# "))
+    let awaited = run.world().clients().find(|view| view.id == client).and_then(|view| view.awaits);
+    awaited.is_some_and(|it| it != AwaitedInput::Command)
 }
 
 /// The line that was typed last, if a shell got it.

@@ -164,7 +164,7 @@ fn check_config(
     if HIGH_TIMEOUT < timeout {
         diagnostics.add(built.place("cluster-node-timeout"), DiagnosticCode::NodeTimeoutHigh, ms());
     }
-    if config.get("replica-priority").is_some_and(|container| container != "100") {
+    if config.get("replica-priority").is_some_and(|priority| priority != "100") {
         diagnostics.report(
             built.place("replica-priority"),
             DiagnosticCode::ReplicaPriority,

@@ -447,5 +447,5 @@ fn doubtful_replicas(world: &World, diagnosis: &Diagnosis, source: Source) -> Ve
     };
     let behind = world.container_ixs().filter(|ix| is_behind(ix) && !doubtful.contains(ix));
     doubtful.extend(Vec::from_iter(behind));
-    if source == Source::Listing { all: doubtful } else { Vec::new() }
+    if source == Source::Listing { doubtful } else { Vec::new() }
 }

@@ -1,25 +1,13 @@
 //! Runs the actions of a prediction once the learner has guessed, or skips them.
 
-use super::super::{course_steps, lab, presentation, stage};
 use crate::effects::Effect;
-use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson, LessonLine, Task};
-use crate::labs::undo::history::UndoHistory;
-use crate::lessons::bookmark::Bookmark;
+use crate::formats::Task;
 use crate::lessons::{
-    ActiveLesson, LessonVisit, PartPhase, PartStart, PredictionRun, StudentAttempt,
+    PartPhase, PredictionRun,
     with_check_context,
 };
-use crate::simulation::console::shell::suggest::Suggestion;
-use crate::simulation::ids::RunRef;
-use crate::simulation::run::Run;
-use crate::simulation::run::operations::sample::running_manager;
-use crate::{Session, effects};
-use slotlab_client_tools::compose::labs::LABS;
-use slotlab_common::primitives::Seed;
-use slotlab_engine::timeline::RecordingContext;
-use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use crate::Session;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
-use slotlab_ui_protocol::page::{Dialog, StageKind};
 use slotlab_what_if::checks::CheckContext;
 
 impl Session {
