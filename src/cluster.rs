@@ -161,7 +161,8 @@ impl Cluster {
     /// Each has its [`elapsed`](Cluster::elapsed) time and an English sentence, whose wording may change.
     pub fn events(&self) -> impl Iterator<Item = (Duration, String)> {
         let server_entries = self.log.iter().filter(|entry| entry.server_event().is_some());
-        server_entries.map(|it| (self.elapsed_at(it.at), slotlab_engine::script::sentence(&self.world, it)))
+        server_entries
+            .map(|it| (self.elapsed_at(it.at), slotlab_engine::script::sentence(&self.world, it)))
     }
 
     /// The underlying simulation, which has every other fault and each node's state.

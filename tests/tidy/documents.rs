@@ -28,7 +28,15 @@ const OUTPUT_SOURCES: [(&str, &str); 10] = [
 ];
 
 /// The folders and file extensions whose comments refer to sections of the protocol documents.
-const COMMENTED: [(&str, &str); 3] = [("crates", "rs"), ("src", "rs"), ("tests/testdata", "txt")];
+const COMMENTED: [(&str, &str); 7] = [
+    ("crates/app/src", "rs"),
+    ("crates/cli", "rs"),
+    ("crates/client-tools/src", "rs"),
+    ("crates/engine/src", "rs"),
+    ("crates/server", "rs"),
+    ("crates/what-if/src", "rs"),
+    ("tests/testdata", "txt"),
+];
 
 #[test]
 fn every_link_in_a_document_leads_somewhere() {

@@ -239,7 +239,8 @@ impl Backend {
         let (Session { playback, page, .. }, history) = (&self.session, &self.session.undo.history);
         // Refresh less often while grading: drawing a table of 200 rows takes as long as replaying several submissions.
         let is_grading = self.session.classroom.is_busy();
-        let min_interval = if page.prefers_reduced_motion || is_grading { STEP_US } else { REFRESH_US };
+        let min_interval =
+            if page.prefers_reduced_motion || is_grading { STEP_US } else { REFRESH_US };
         let interval = (OPTIONAL_WORK_DIVISOR * self.last_build_us).clamp(min_interval, STEP_US);
         let is_stale = |(_, inputs, at): &(View, ViewInputs, u64)| {
             let is_active = self.cadence() != FrameCadence::Idle;
@@ -278,13 +279,17 @@ impl Backend {
         let (time_before, events_before) = time_and_events(&self.session);
         self.session.update(Message::Frame { elapsed });
         let (now, events) = time_and_events(&self.session);
-        let is_normal_speed = (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(time_before));
+        let is_normal_speed =
+            (elapsed / 4..=elapsed * 2).contains(&now.saturating_sub(time_before));
         let is_large_cluster = self
             .session
             .run
             .as_ref()
             .is_some_and(|run| SMALL_CLUSTER_SERVERS < run.shown_servers().len());
-        if !is_normal_speed || is_large_cluster || MAX_GOSSIP_EVENTS < events.saturating_sub(events_before) {
+        if !is_normal_speed
+            || is_large_cluster
+            || MAX_GOSSIP_EVENTS < events.saturating_sub(events_before)
+        {
             self.animate_until = self.session.playback.wall_us + ANIMATION_LINGER_US;
         }
     }
@@ -451,7 +456,10 @@ impl Backend {
             return Some(UnloadUpdate::ReplaceAll(snapshot));
         }
         let needs_position = has_moved && self.unsaved < UnsavedChange::Action;
-        needs_position.then(|| self.session.save_cursor_effect()).flatten().map(UnloadUpdate::ReplaceOne)
+        needs_position
+            .then(|| self.session.save_cursor_effect())
+            .flatten()
+            .map(UnloadUpdate::ReplaceOne)
     }
 
     /// A new unload snapshot, if one is due. One follows each action, but slow ones get at most a tenth of the time. If

@@ -217,7 +217,8 @@ fn suggest_setup(files: &Files) {
     let starts_project = |text: &str| {
         ["docker compose", "docker-compose", "docker run"].iter().any(|it| text.contains(it))
     };
-    if let Some((path, _)) = files.iter().find(|(path, text)| path.ends_with(".sh") && starts_project(text))
+    if let Some((path, _)) =
+        files.iter().find(|(path, text)| path.ends_with(".sh") && starts_project(text))
     {
         terminal::warn(&format!(
             "if the project is started with its script {path}, pass that with --setup"

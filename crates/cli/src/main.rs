@@ -77,7 +77,9 @@ fn run(command: Subcommand) -> Result<ExitCode, String> {
             return print(&output).map(|()| code);
         }
         Subcommand::Export { path, folder } => record::export(&path, &folder),
-        Subcommand::Picture { path, options: style, format } => picture::write(&path, style, format),
+        Subcommand::Picture { path, options: style, format } => {
+            picture::write(&path, style, format)
+        }
         Subcommand::Replay(path) => record::replay(&path, print),
     }
     .map(|()| ExitCode::SUCCESS)

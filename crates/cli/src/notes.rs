@@ -75,7 +75,9 @@ impl Notes {
     fn push(&self, note: Note) {
         match self {
             Notes::Printed => terminal::log_line(note.line()),
-            Notes::Buffered(buffer) => buffer.lock().unwrap_or_else(PoisonError::into_inner).push(note),
+            Notes::Buffered(buffer) => {
+                buffer.lock().unwrap_or_else(PoisonError::into_inner).push(note)
+            }
         }
     }
 
@@ -83,7 +85,9 @@ impl Notes {
     pub(crate) fn take(&self) -> Vec<Note> {
         match self {
             Notes::Printed => Vec::new(),
-            Notes::Buffered(buffer) => buffer.lock().unwrap_or_else(PoisonError::into_inner).split_off(0),
+            Notes::Buffered(buffer) => {
+                buffer.lock().unwrap_or_else(PoisonError::into_inner).split_off(0)
+            }
         }
     }
 }

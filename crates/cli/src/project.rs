@@ -36,7 +36,8 @@ pub(crate) fn read(lab: &LabArgs) -> Result<Project, String> {
         profiles: lab.profiles.clone(),
         ..Caller::default()
     };
-    let built_in = lab.name_or_path.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
+    let built_in =
+        lab.name_or_path.as_deref().and_then(labs::find).filter(|_| lab.files.is_empty());
     match built_in {
         // A built-in lab's times and names are part of what it teaches, so the shell's variables must not change them.
         Some(built_in) => Ok(Project {
@@ -111,8 +112,14 @@ fn on_disk(lab: &LabArgs, mut caller: Caller) -> Result<Project, String> {
 
 /// The Compose file and override file that Compose would find in a folder by default.
 pub(crate) fn default_compose_files(folder: &Path) -> Vec<PathBuf> {
-    let first_existing = |names: &[&str]| names.iter().map(|name| folder.join(name)).find(|p| p.is_file());
-    let file = first_existing(&["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"]);
+    let first_existing =
+        |names: &[&str]| names.iter().map(|name| folder.join(name)).find(|p| p.is_file());
+    let file = first_existing(&[
+        "compose.yaml",
+        "compose.yml",
+        "docker-compose.yml",
+        "docker-compose.yaml",
+    ]);
     let override_file = first_existing(&[
         "compose.override.yml",
         "compose.override.yaml",
@@ -213,12 +220,14 @@ impl FileCollector {
             let Some(folder) = path.parent().filter(|_| is_yaml(path) || is_dockerfile) else {
                 continue;
             };
-            let is_separator = |letter: char| letter.is_whitespace() || "\"':,[]{}=".contains(letter);
+            let is_separator =
+                |letter: char| letter.is_whitespace() || "\"':,[]{}=".contains(letter);
             let text = text.replace("${PWD}", ".").replace("$PWD", ".");
             let referenced = text
                 .split(is_separator)
                 .filter(|word| word.contains(['.', '/']) && !word.starts_with('/'));
-            let referenced: BTreeSet<PathBuf> = referenced.map(|word| join_lexically(folder, word)).collect();
+            let referenced: BTreeSet<PathBuf> =
+                referenced.map(|word| join_lexically(folder, word)).collect();
             for path in referenced {
                 if !path.is_dir() {
                     self.add(&path);

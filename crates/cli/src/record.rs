@@ -180,8 +180,9 @@ pub(crate) fn replay(path: &Path, print: fn(&str) -> Result<(), String>) -> Resu
 pub(crate) fn export(path: &Path, folder: &Path) -> Result<(), String> {
     let recording = read(path).map_err(|error| format!("{}: {error}", name(path)))?;
     let run_context = recording.context.as_deref();
-    let built_in =
-        run_context.and_then(|run_context| labs::find(&run_context.built_in_lab)).map(BuiltInLab::files);
+    let built_in = run_context
+        .and_then(|run_context| labs::find(&run_context.built_in_lab))
+        .map(BuiltInLab::files);
     let files = built_in.or_else(|| Some(run_context?.files.clone())).unwrap_or_default();
     let mut replay = Replay::new(recording);
     let run = loop {

@@ -97,7 +97,8 @@ impl Splitter {
 
     /// Chooses the next state from the first bytes of a request, and returns the bytes that remain to be parsed.
     fn begin(&mut self, buffered: BytesMut) -> Bytes {
-        let (is_slotlab, http) = (begins_with(&buffered, NAME), HTTP_WORDS.map(|it| begins_with(&buffered, it)));
+        let (is_slotlab, http) =
+            (begins_with(&buffered, NAME), HTTP_WORDS.map(|it| begins_with(&buffered, it)));
         self.0 = if is_slotlab == Some(true) {
             ParserState::SlotlabRequest(RequestParser::default())
         } else if http.contains(&Some(true)) {

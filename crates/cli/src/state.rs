@@ -40,7 +40,9 @@ fn listing(
         let file_listing = Listing::read(&text(path)?);
         // With several files, a note's line number needs the file's name.
         let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
-        warnings.extend(file_listing.pasted.notes.iter().map(|note| format!("{file}{}", note.message(lang))));
+        warnings.extend(
+            file_listing.pasted.notes.iter().map(|note| format!("{file}{}", note.message(lang))),
+        );
         listing.join(file_listing);
     }
     let summary = Summary::of(&listing.pasted).map(|summary| summary.message(lang));

@@ -147,7 +147,9 @@ fn test_article(
     let (passed, unchecked) = (passed + elements.passed, unchecked + elements.unchecked);
     let failed_elements = elements.failures.len();
     warnings.extend(elements.warnings);
-    if passed + changes.len() + failed_elements + unchecked == 0 && (options.update || uncompared == 0) {
+    if passed + changes.len() + failed_elements + unchecked == 0
+        && (options.update || uncompared == 0)
+    {
         return Ok(Outcome::NothingToTest(
             "no block shows output; give the commands a prompt, such as `> `, and run --update",
         ));

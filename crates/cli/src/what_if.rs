@@ -199,8 +199,10 @@ fn check(
     }
     if is_full_text {
         // What is wrong now comes before what a failure would do.
-        let problem =
-            diagnosis_output.findings.present_problem(options.lang).filter(|_| !diagnosis_output.is_printed);
+        let problem = diagnosis_output
+            .findings
+            .present_problem(options.lang)
+            .filter(|_| !diagnosis_output.is_printed);
         let problem = problem
             .map(|it| terminal::wrapped(&it).trim_end().to_owned() + "\n")
             .unwrap_or_default();

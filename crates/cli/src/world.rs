@@ -377,7 +377,12 @@ impl Simulation {
     }
 
     /// Replies to `client` when `packet_wait` matches a packet, or with an error at `until`.
-    pub(crate) fn wait_for_packet(&mut self, client: ClientId, packet_wait: PacketWait, until: Time) {
+    pub(crate) fn wait_for_packet(
+        &mut self,
+        client: ClientId,
+        packet_wait: PacketWait,
+        until: Time,
+    ) {
         self.packet_waiters.push((client, packet_wait, until));
         self.poll_packet_waiters();
     }

@@ -57,7 +57,8 @@ fn count(slots: &[(Slot, u32)], first: u16, last: u16) -> u32 {
 
 fn marks(slots: &[(Slot, u32)], ranges: &[(u16, u32)], area: KeyArea) -> Vec<Mark> {
     let all_keys = count(slots, 0, Slot::COUNT - 1);
-    let crowded = crowded_slots(all_keys, |first, last| count(slots, first.number(), last.number()));
+    let crowded =
+        crowded_slots(all_keys, |first, last| count(slots, first.number(), last.number()));
     let others: Vec<_> = slots.iter().copied().filter(|it| !crowded.contains(&it.0)).collect();
     let total = count(&others, 0, Slot::COUNT - 1);
     let column = |edges: &[u16]| {

@@ -98,8 +98,11 @@ impl GeoPoint {
         let half_height = (height / EARTH_RADIUS_M).to_degrees();
         let half_width_at =
             |latitude: f64| (width / EARTH_RADIUS_M / latitude.to_radians().cos()).to_degrees();
-        let half_width =
-            half_width_at(if self.latitude < 0.0 { self.latitude - half_height } else { self.latitude + half_height });
+        let half_width = half_width_at(if self.latitude < 0.0 {
+            self.latitude - half_height
+        } else {
+            self.latitude + half_height
+        });
         BoundingBox {
             west: self.longitude - half_width,
             south: self.latitude - half_height,

@@ -154,5 +154,9 @@ fn streams(words: &[Bytes]) -> Vec<usize> {
         return Vec::new();
     }
     let remaining = words.len() - (at + 1);
-    if remaining.is_multiple_of(2) { (at + 1..at + 1 + remaining / 2).collect() } else { Vec::new() }
+    if remaining.is_multiple_of(2) {
+        (at + 1..at + 1 + remaining / 2).collect()
+    } else {
+        Vec::new()
+    }
 }

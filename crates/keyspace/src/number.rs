@@ -118,10 +118,14 @@ impl LongDouble {
         if high.mantissa == 0 || MANTISSA_BITS - 2 < exponent_gap && low.mantissa != 0 {
             return if high.mantissa == 0 { low } else { high };
         }
-        let sum =
-            if low.mantissa == 0 { high.mantissa } else { (high.mantissa << exponent_gap) + low.mantissa };
+        let sum = if low.mantissa == 0 {
+            high.mantissa
+        } else {
+            (high.mantissa << exponent_gap) + low.mantissa
+        };
         let exponent = if low.mantissa == 0 { high.exponent } else { low.exponent };
-        let excess_bits = (u128::BITS - sum.unsigned_abs().leading_zeros()).saturating_sub(MANTISSA_BITS);
+        let excess_bits =
+            (u128::BITS - sum.unsigned_abs().leading_zeros()).saturating_sub(MANTISSA_BITS);
         let magnitude = round(sum.unsigned_abs(), 1 << excess_bits) as i128;
         LongDouble { mantissa: sum.signum() * magnitude, exponent: exponent + excess_bits as i32 }
     }
@@ -139,7 +143,8 @@ impl std::fmt::Display for LongDouble {
         let magnitude = self.mantissa.unsigned_abs();
         let right_shift = (-self.exponent).clamp(0, 127) as u32;
         let left_shift = self.exponent.clamp(0, 63) as u32;
-        let (whole, rest) = ((magnitude << left_shift) >> right_shift, magnitude & ((1 << right_shift) - 1));
+        let (whole, rest) =
+            ((magnitude << left_shift) >> right_shift, magnitude & ((1 << right_shift) - 1));
         let places = match rest.checked_mul(ONE) {
             Some(places) if left_shift == 0 => round(places, 1 << right_shift),
             _ => 0,

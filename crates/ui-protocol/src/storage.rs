@@ -49,7 +49,8 @@ impl StorageWrite {
             let value = backend.get(key)?;
             expected.is_none_or(|sum| sum == checksum(&value)).then(|| (key.clone(), value))
         };
-        let replaced: Vec<(String, String)> = self.remove.iter().filter_map(read_if_unchanged).collect();
+        let replaced: Vec<(String, String)> =
+            self.remove.iter().filter_map(read_if_unchanged).collect();
         let write = |backend: &mut dyn StorageBackend| {
             self.value.as_ref().is_none_or(|value| backend.set(&self.key, value))
         };

@@ -116,7 +116,8 @@ impl Component for App {
                 }
                 let (actions_before, mut has_changed) = (self.connection.action_count, false);
                 for update in self.connection.receive(*update) {
-                    has_changed |= self.apply_update(update) || actions_before != self.connection.action_count;
+                    has_changed |=
+                        self.apply_update(update) || actions_before != self.connection.action_count;
                 }
                 self.paint();
                 return has_changed || self.focus.is_some();
@@ -184,7 +185,8 @@ fn schedule_next_component(ctx: &Context<App>) {
 
 /// Opens the connection to the engine and sends it the page's settings and stored data.
 fn connect_engine(ctx: &Context<App>, browser_state: &BrowserState) -> Connection {
-    let hello = Hello { page: browser::initial_page(browser_state), browser_state: browser_state.clone() };
+    let hello =
+        Hello { page: browser::initial_page(browser_state), browser_state: browser_state.clone() };
     // Apply the language now, so that its texts are read while the page is idle.
     browser::apply_to_document(hello.page.lang, hello.page.theme);
     Connection::open(
@@ -205,7 +207,8 @@ impl App {
         // The URL may have opened a dialog, which must keep the focus.
         let has_no_dialog = self.parts.iter().all(|it| it.outline.dialog.is_none());
         // A user who is working in the static first screen keeps the focus until `www/early.js` hands it over.
-        if has_no_dialog && browser::is_desktop() && !browser::focus_matches("#first *, .dialog *") {
+        if has_no_dialog && browser::is_desktop() && !browser::focus_matches("#first *, .dialog *")
+        {
             browser::focus_on("#cli:not(.playground *)");
         }
         if self.storage.article.is_some() {

@@ -12,9 +12,10 @@ pub(super) fn take_after(html: &mut Html, keep_count: &mut usize) -> Vec<Html> {
             *keep_count -= 1;
             Vec::new()
         }
-        Html::VTag(tag) => {
-            Rc::make_mut(tag).children_mut().map(|children| take_after(children, keep_count)).unwrap_or_default()
-        }
+        Html::VTag(tag) => Rc::make_mut(tag)
+            .children_mut()
+            .map(|children| take_after(children, keep_count))
+            .unwrap_or_default(),
         Html::VList(list) => {
             Rc::make_mut(list).iter_mut().flat_map(|child| take_after(child, keep_count)).collect()
         }

@@ -251,7 +251,8 @@ fn option_classes(screen: ScreenOptions) -> Classes {
 
 /// The CSS classes for the panels' positions and the hidden parts of the page.
 fn layout_classes(navigation: &NavigationView) -> Classes {
-    let unless_shown = |tab: SideTab, class: &'static str| (!navigation.shows(tab)).then_some(class);
+    let unless_shown =
+        |tab: SideTab, class: &'static str| (!navigation.shows(tab)).then_some(class);
     classes!(
         navigation.panel_layout.class(),
         unless_shown(SideTab::Text, "behind-text"),

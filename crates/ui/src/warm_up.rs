@@ -42,7 +42,9 @@ pub(super) fn render_recorded_update() {
         let draw = move || {
             // Skip this if the real page is already rendered, as on a fast connection.
             if let Ok(None) = document.query_selector("#app > *") {
-                yew::Renderer::<Piece>::with_root_and_props(detached_root, piece_props).render().destroy();
+                yew::Renderer::<Piece>::with_root_and_props(detached_root, piece_props)
+                    .render()
+                    .destroy();
             }
         };
         Timeout::new(0, draw).forget();

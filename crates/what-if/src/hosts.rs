@@ -111,7 +111,10 @@ pub fn group(
         let name = label.or(variables.listed_address.map(|(host, _)| host)).map(str::to_owned);
         let existing = match &name {
             Some(name) => hosts.iter().position(|host| host.name == *name),
-            None => neighbours(ix).iter().chain(&same_announced).find_map(|it| host_of[usize::from(it.0)]),
+            None => neighbours(ix)
+                .iter()
+                .chain(&same_announced)
+                .find_map(|it| host_of[usize::from(it.0)]),
         };
         if existing.is_none() {
             let is_machine = || {
@@ -119,7 +122,9 @@ pub fn group(
                 // Without `hosts`, a /24 network with several addresses stands for a machine.
                 let is_network = declared.is_none()
                     && machine_servers.iter().any(|it| namespace(spec, *it) != namespace(spec, ix));
-                1 < same_announced.len() || is_network || name.is_none() && servers.len() <= machine_servers.len()
+                1 < same_announced.len()
+                    || is_network
+                    || name.is_none() && servers.len() <= machine_servers.len()
             };
             let placement = match variables.placement {
                 Some(placement) => placement.unwrap_or(guess),
@@ -172,7 +177,8 @@ fn programs_of(spec: &Spec, name: &str, named: &[ContainerIx]) -> Vec<ContainerI
         ix == first || is_service && spec.container(ix).is_some_and(|it| it.service == name)
     };
     let indexed = (0..).map(ContainerIx).zip(&spec.containers);
-    indexed.filter(|(ix, it)| is_named(*ix) || it.parent.is_some_and(is_named))
+    indexed
+        .filter(|(ix, it)| is_named(*ix) || it.parent.is_some_and(is_named))
         .map(|it| it.0)
         .filter(|ix| *ix == first || !named.contains(ix))
         .collect()

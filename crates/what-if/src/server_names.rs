@@ -80,7 +80,8 @@ fn shortest(names: &[String]) -> Vec<String> {
     let words: Vec<Vec<&str>> = names.iter().map(|name| name.split(['-', '_']).collect()).collect();
     let fewest = words.iter().map(Vec::len).min().unwrap_or(0);
     let count_shared = |nth: &dyn Fn(&[&str], usize) -> String| {
-        let all_same = |n: &usize| words.windows(2).all(|pair| nth(&pair[0], *n) == nth(&pair[1], *n));
+        let all_same =
+            |n: &usize| words.windows(2).all(|pair| nth(&pair[0], *n) == nth(&pair[1], *n));
         (0..fewest.saturating_sub(1)).take_while(all_same).count()
     };
     let mut start = count_shared(&|words, n| words[n].to_owned());

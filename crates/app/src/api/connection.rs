@@ -336,7 +336,8 @@ fn error_event(session: &Session) -> Option<ApiEvent> {
 /// Whether the exercise in the URL is known only by name, because the lessons are still loading.
 fn is_loading_lessons(session: &Session) -> bool {
     let lessons = &session.lessons;
-    (lessons.offered.is_some() && lessons.library().is_empty() || lessons.assignment_lacks_lessons())
+    (lessons.offered.is_some() && lessons.library().is_empty()
+        || lessons.assignment_lacks_lessons())
         && !lessons.has_load_failed
 }
 
@@ -387,7 +388,11 @@ fn seek_target(session: &Session, seconds: f64) -> Option<Time> {
 
 /// Applies a fault directive such as `kill 7001`, and returns the lines that it prints.
 fn fault_output(script_line: &str, session: &mut Session) -> Result<Vec<String>, String> {
-    Ok(if let ApiOutcome::Printed { lines, .. } = act(script_line, session)? { lines } else { Vec::new() })
+    Ok(if let ApiOutcome::Printed { lines, .. } = act(script_line, session)? {
+        lines
+    } else {
+        Vec::new()
+    })
 }
 
 fn act(script_line: &str, session: &mut Session) -> Result<ApiOutcome, String> {

@@ -52,7 +52,8 @@ pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<
     let header = Header::read(&lines[first]);
     let (line, start) = (offset + first, first + usize::from(header.is_some()));
     let Header { mut options, stray_word } = header.unwrap_or_default();
-    let ignored_warning = |word| (line, format!("`{word}` is ignored: write options as name=\"value\""));
+    let ignored_warning =
+        |word| (line, format!("`{word}` is ignored: write options as name=\"value\""));
     let mut warnings: Vec<_> = stray_word.map(ignored_warning).into_iter().collect();
     // The topic "What if" has an option `file` of its own.
     let is_topic = options.contains_key("topic") || options.contains_key("tool");

@@ -108,7 +108,9 @@ pub(crate) fn compare(
     }
     comparison.has_only_comments = !shown.is_empty()
         && known_edits.iter().all(|it| matches!(it.1, Edit::Unchecked(_)))
-        && unjudged.iter().all(|it| it.is_empty() || notation::is_comment(it) && !printed.contains(it));
+        && unjudged
+            .iter()
+            .all(|it| it.is_empty() || notation::is_comment(it) && !printed.contains(it));
     if is_shortened(source, &comparison, shown) {
         comparison.omitted_lines = comparison.distance().1;
         comparison.edits.retain(|it| !it.is_change());
@@ -165,7 +167,8 @@ fn compare_lines(source: &CommandInfo, shown: &[String], printed: &[String]) -> 
     let has_gaps = article.iter().any(|it| it.presence == Presence::Omission);
     // After an omission, an item of an unordered reply may have any of its positions.
     let may_move = has_gaps && source.is_reordered();
-    let is_movable = |line: &Line| may_move && simulated.iter().any(|it| line.has_same_numbering(it));
+    let is_movable =
+        |line: &Line| may_move && simulated.iter().any(|it| line.has_same_numbering(it));
     let movable: Vec<bool> = article.iter().map(is_movable).collect();
     let steps_to = |simulated: &[Line]| {
         align(&article, simulated, &|row, column| {

@@ -27,12 +27,13 @@ pub(super) fn expand(name: &str, text: &str) -> Result<Vec<PrintedFile>, String>
     let braces =
         name.split_once('{').and_then(|(prefix, rest)| Some((prefix, rest.split_once('}')?)));
     let (prefix, (brace_list, suffix)) = braces.unwrap_or((name, ("", "")));
-    let values =
-        values(brace_list).filter(|it| (1..=MAX_FILES).contains(&it.len()) && !suffix.contains('{'));
+    let values = values(brace_list)
+        .filter(|it| (1..=MAX_FILES).contains(&it.len()) && !suffix.contains('{'));
     let values = values.filter(|it| it.len() * text.len() <= MAX_EXPANDED_BYTES).ok_or_else(|| {
         format!("file={name} must give 1 to {MAX_FILES} files of 1 MB in all, with at most one {{1..3}} or {{a,b}}")
     })?;
-    let names: Vec<String> = values.iter().map(|value| format!("{prefix}{value}{suffix}")).collect();
+    let names: Vec<String> =
+        values.iter().map(|value| format!("{prefix}{value}{suffix}")).collect();
     let text_for = |value: &String| {
         if values[0].len() < MIN_REPLACED_LENGTH {
             text.to_owned()
@@ -58,7 +59,9 @@ fn after_opening_commands<'a>(name: &str, text: &'a str) -> Option<&'a str> {
         let (program, path) = split_word(command.trim_start_matches("sudo ").trim_start());
         let opens_file = file_command(command).is_some();
         let is_same_file = path.trim().rsplit('/').next() == name.rsplit('/').next();
-        if opens_file && rest.len() == text.len() || is_same_file && (opens_file || program == "touch") {
+        if opens_file && rest.len() == text.len()
+            || is_same_file && (opens_file || program == "touch")
+        {
             return Some(after.trim_start_matches('\n'));
         }
         if !is_comment(line) && !["cd", "mkdir"].contains(&program) {
@@ -81,7 +84,8 @@ fn values(list: &str) -> Option<Vec<String>> {
 fn sections(names: &[String], text: &str) -> Option<Vec<String>> {
     let (mut texts, mut current) = (vec![String::new(); names.len()], 0);
     for line in text.split_inclusive('\n') {
-        let named_index = names.iter().position(|name| line.starts_with('#') && line.contains(name));
+        let named_index =
+            names.iter().position(|name| line.starts_with('#') && line.contains(name));
         current = named_index.unwrap_or(current);
         texts[current].push_str(line);
     }

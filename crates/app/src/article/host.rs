@@ -47,7 +47,8 @@ pub(super) fn mark_other_hosts(blocks: &mut [Block]) {
         .flatten()
         .next()
         .filter(|_| !is_loopback_only && address(&commands).is_none());
-    let marks: Vec<bool> = prompt_only_hosts.map(|host| host.is_some() && host != author_host).collect();
+    let marks: Vec<bool> =
+        prompt_only_hosts.map(|host| host.is_some() && host != author_host).collect();
     for (command, is_other) in blocks.iter_mut().flat_map(|it| &mut it.commands).zip(marks) {
         command.is_other_host = is_other;
     }

@@ -89,7 +89,9 @@ fn id_events(
             events.push((step.server.clone().unwrap_or_default(), IdEvent::Reset));
         }
         events.extend(
-            listing.iter().filter_map(|it| Some((names.remove(&it.id)?.clone(), make_event(it.id)))),
+            listing
+                .iter()
+                .filter_map(|it| Some((names.remove(&it.id)?.clone(), make_event(it.id)))),
         );
     }
     events
@@ -101,7 +103,8 @@ fn removals(step: &Step) -> Vec<(ServerName, IdEvent)> {
         Ok(port) => step::name("", port),
         Err(_) => ServerName { host: (*word).into(), port: None },
     };
-    let operands = |verb: &str| step.after(verb).iter().filter(|it| !it.is_empty()).map(server_name);
+    let operands =
+        |verb: &str| step.after(verb).iter().filter(|it| !it.is_empty()).map(server_name);
     let mut lost: Vec<_> = operands("lose-disk").collect();
     if step.after("rm").iter().any(|it| it.ends_with(".conf") || it.ends_with('*')) {
         lost.extend(step.server.clone());

@@ -127,7 +127,8 @@ impl Project {
         };
         let has_up =
             |line: &str| line.contains("compose") && line.split([' ', ';']).any(|it| it == "up");
-        let is_start_command = |it: &Command| has_up(&it.text) || it.text.starts_with("redis-server ");
+        let is_start_command =
+            |it: &Command| has_up(&it.text) || it.text.starts_with("redis-server ");
         let has_script =
             files().flat_map(|file| file.text.lines()).any(|it| !it.contains('#') && has_up(it));
         if !is_empty_lab(&self.options) || has_script || self.commands().any(is_start_command) {

@@ -106,7 +106,8 @@ impl PendingWait {
     /// The part of the stated wait that no `sleep` takes. A `sleep` makes a lower bound exact.
     fn remainder(&self) -> Option<Millis> {
         let rest = self.stated?.0 - self.slept.0;
-        let needs_settling = self.is_lower_bound && self.history.has_cluster_change && self.slept.0 == 0;
+        let needs_settling =
+            self.is_lower_bound && self.history.has_cluster_change && self.slept.0 == 0;
         let spare = (MAX_WAIT_S * 1000).saturating_sub(rest);
         Some(Millis(rest + if needs_settling { SETTLING_TIME.0.min(spare) } else { 0 }))
     }
@@ -145,7 +146,8 @@ impl PendingWait {
                 it.is_instruction || it.is_next_step && has_word(text, comment::STOP_WORDS);
             (it, is_next && is_change(text))
         });
-        for (comment, is_later) in command.wait_comments.iter().map(|it| (it, false)).chain(trailing)
+        for (comment, is_later) in
+            command.wait_comments.iter().map(|it| (it, false)).chain(trailing)
         {
             if describes_argument(comment, text) {
                 self.mention(comment);

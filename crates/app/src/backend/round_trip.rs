@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const EXPECTED: &str = "tests/samples/written.expected";
+const EXPECTED: &str = "../../tests/samples/written.expected";
 
 fn files_in(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).expect("a folder");
@@ -89,10 +89,12 @@ fn written(name: &str, text: &str) -> Vec<String> {
 #[test]
 fn every_sample_is_written_with_the_same_bytes_and_gradebook_ids() {
     let mut lines = Vec::new();
-    for path in ["tests/stored", "tests/samples"].iter().flat_map(|it| files_in(it.as_ref())) {
+    for path in
+        ["../../tests/stored", "../../tests/samples"].iter().flat_map(|it| files_in(it.as_ref()))
+    {
         let name = &*path.file_name().expect("a name").to_string_lossy();
         let text = fs::read_to_string(&path).expect(name);
-        let path = path.to_string_lossy().replace('\\', "/");
+        let path = path.to_string_lossy().replace('\\', "/").replace("../../", "");
         let all = written(name, &text);
         if !all.is_empty() {
             lines.push(format!("{path} {} texts {:x}\n", all.len(), checksum(&all.join("\n"))));
@@ -112,7 +114,9 @@ fn every_sample_is_written_with_the_same_bytes_and_gradebook_ids() {
 #[test]
 fn every_saved_hand_in_has_the_id_that_it_would_get_now() {
     let mut count = 0;
-    for path in files_in("tests/stored".as_ref()).iter().filter(|it| it.ends_with("backup.json")) {
+    for path in
+        files_in("../../tests/stored".as_ref()).iter().filter(|it| it.ends_with("backup.json"))
+    {
         let mut storage =
             backup::read(&fs::read_to_string(path).expect("a file")).expect("a backup");
         for entry in storage.load::<Gradebook>().iter().flat_map(|it| &it.entries) {

@@ -24,8 +24,11 @@ pub(crate) fn describe_actions(run: &Run, acts: &[(u64, Action)]) -> Vec<String>
         Action::Type { .. } => true,
         _ => shell_line_at != Some(*at),
     };
-    let mut descriptions: Vec<_> =
-        acts.iter().filter(is_separate).filter_map(|(_, action)| describe_action(run, action)).collect();
+    let mut descriptions: Vec<_> = acts
+        .iter()
+        .filter(is_separate)
+        .filter_map(|(_, action)| describe_action(run, action))
+        .collect();
     descriptions.dedup_by(|one, other| one == other && one == DELETE_KEYS);
     descriptions
 }
@@ -138,7 +141,8 @@ pub(crate) fn first_refusal(run: &Run, log: &[Entry]) -> Option<(String, String,
 
 /// The first command that failed with this error code, even if it only reads, and when it was sent.
 pub(super) fn first_failure_with(run: &Run, log: &[Entry], code: &str) -> Option<(String, Time)> {
-    let (action, .., at) = refusals(run, log).find(|(_, error_code, ..)| *error_code == Some(code))?;
+    let (action, .., at) =
+        refusals(run, log).find(|(_, error_code, ..)| *error_code == Some(code))?;
     Some((describe_action(run, action).or_else(|| command(action))?, at))
 }
 

@@ -146,8 +146,8 @@ impl ClassroomHandler<'_> {
 
     fn graders(&mut self) -> Vec<[Grader; 2]> {
         let stored = latest_wordings(self.storage.load());
-        let catalogs =
-            [&stored, &self.classroom.teacher_storage.exercises].map(|exercises| self.catalog(exercises));
+        let catalogs = [&stored, &self.classroom.teacher_storage.exercises]
+            .map(|exercises| self.catalog(exercises));
         let (changed, affected) = (self.saved_gradebooks(), self.affected_gradebooks());
         let make_grader =
             |book, catalog: &Catalog| self.classroom.grader.with_book(book, catalog.clone());

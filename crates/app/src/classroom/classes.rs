@@ -40,7 +40,11 @@ pub(crate) enum ImportOutcome {
 }
 
 /// The text of a built-in or an own class.
-pub(crate) fn file<'a>(lessons: &'a Lessons, classroom: &'a Classroom, id: &str) -> Option<&'a str> {
+pub(crate) fn file<'a>(
+    lessons: &'a Lessons,
+    classroom: &'a Classroom,
+    id: &str,
+) -> Option<&'a str> {
     let built_in = lessons.course_files.iter().find(|it| it.0 == id).map(|it| it.1.as_str());
     built_in.or_else(|| classroom.teacher_storage.class(id).map(|it| it.text.as_str()))
 }

@@ -102,7 +102,10 @@ impl ExerciseDraft {
                     .for_each(|edited| edited.description.clone_from(&description));
             }
             AuthorMessage::SetCondition(nth, new_condition) => {
-                self.checks.get_mut(nth).into_iter().for_each(|edited| edited.condition.clone_from(&new_condition));
+                self.checks
+                    .get_mut(nth)
+                    .into_iter()
+                    .for_each(|edited| edited.condition.clone_from(&new_condition));
             }
             AuthorMessage::RemoveCheck(nth) if nth < self.checks.len() => {
                 self.checks.remove(nth);
@@ -142,10 +145,12 @@ impl ExerciseDraft {
         let holds_at_start = with_check_context(run, begin, |context| {
             condition.holds(&CheckContext { world, log: &[], now: begin.at, ..*context })
         });
-        let later_actions = run.played_actions_since(&begin.mark, begin.at).filter(|_| begin.at < now);
+        let later_actions =
+            run.played_actions_since(&begin.mark, begin.at).filter(|_| begin.at < now);
         CheckStatus::Evaluated(
             holds_at_start,
-            later_actions.map(|_| with_check_context(run, begin, |context| condition.holds(context))),
+            later_actions
+                .map(|_| with_check_context(run, begin, |context| condition.holds(context))),
         )
     }
 }
@@ -165,8 +170,10 @@ impl ExerciseDraft {
             self.secrets.replace(text).split_whitespace().collect::<Vec<_>>().join(" ")
         };
         let checks = self.checks.iter().map(|check| {
-            let (mark, description) =
-                (if check.is_invariant { '!' } else { '-' }, escape_braces(&one_line(&check.description)));
+            let (mark, description) = (
+                if check.is_invariant { '!' } else { '-' },
+                escape_braces(&one_line(&check.description)),
+            );
             format!("{mark} {description} => {}\n", one_line(&check.condition))
         });
         let title = one_line(&self.title);

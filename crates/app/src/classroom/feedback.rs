@@ -108,7 +108,10 @@ impl FeedbackState {
 
     /// Replays a piece of the report's hand-ins, one hand-in at a time.
     pub(crate) fn replay(&mut self, lesson_state: &Lessons) {
-        let lessons = (lesson_state.loaded_library.as_ref().map(|(lang, _)| *lang), lesson_state.has_load_failed);
+        let lessons = (
+            lesson_state.loaded_library.as_ref().map(|(lang, _)| *lang),
+            lesson_state.has_load_failed,
+        );
         if std::mem::replace(&mut self.lessons, lessons) != lessons {
             self.reviews.clear();
         }

@@ -125,7 +125,8 @@ impl Grading {
             return None;
         }
         let Some(part) = self.next else { return self.start().err().map(Err) };
-        let Some(lesson_part) = self.exercise.parts[..self.exercise.steps().end].get(part).cloned() else {
+        let Some(lesson_part) = self.exercise.parts[..self.exercise.steps().end].get(part).cloned()
+        else {
             return self.conclude().map(Ok);
         };
         self.next = Some(part + 1);
@@ -178,7 +179,8 @@ impl Grading {
             Some(PartPhase::Watching(watching)) => watching.outcome,
             _ => None,
         };
-        let predicted = self.grade.hand_in.guesses.iter().find(|(guessed_part, _)| *guessed_part == part);
+        let predicted =
+            self.grade.hand_in.guesses.iter().find(|(guessed_part, _)| *guessed_part == part);
         let predicted = predicted.map(|(_, choice)| *choice);
         self.grade.predictions.push(PredictionResult { part, predicted, outcome });
         let first = predicted.map(|it| RecordedAnswer::new(part, AnswerValue::Prediction(it)));
@@ -219,9 +221,9 @@ impl Grading {
     /// earlier seed.
     fn earlier_version(&self) -> Option<&str> {
         let work_hand_in = &self.grade.hand_in;
-        self.exercise
-            .replaces()
-            .find(|old| *old == work_hand_in.exercise || seed_of(&work_hand_in.name, old) == work_hand_in.seed)
+        self.exercise.replaces().find(|old| {
+            *old == work_hand_in.exercise || seed_of(&work_hand_in.name, old) == work_hand_in.seed
+        })
     }
 
     /// The lesson as far as it has been replayed.
@@ -291,7 +293,9 @@ impl Grading {
         with_check_context(run, begin, |check_context| {
             result.goals.extend(part.conditions().map(|it| it.holds(check_context, survives)));
             let score = part.score.as_ref().filter(|_| result.is_solved());
-            self.details.scores.extend(score.and_then(|it| Some((result.part, it.of(check_context)?))));
+            self.details
+                .scores
+                .extend(score.and_then(|it| Some((result.part, it.of(check_context)?))));
         });
         self.details.add_points(&self.exercise, &result, (run, begin), survives);
         self.grade.tasks.push(result);
@@ -321,12 +325,14 @@ impl Grading {
             }
             run.refresh_derived_state();
             if replay.mistake.is_none() {
-                replay.mistake = first_broken_rule(run, replay.begin, exercise, replay.last_action.as_ref());
+                replay.mistake =
+                    first_broken_rule(run, replay.begin, exercise, replay.last_action.as_ref());
             }
             let Some((time, action)) = next else {
                 let setting = setting(&self.exercise, &self.grade.hand_in.name);
                 let (part, begin) = (&self.exercise.parts[replay.work.part], replay.begin);
-                let (result, mistake) = evaluate_part(run, replay, exercise, former_goal_check, setting);
+                let (result, mistake) =
+                    evaluate_part(run, replay, exercise, former_goal_check, setting);
                 self.details.mistakes.extend(mistake.map(|at| (result.part, at)));
                 // This also bounds the size of the cluster that is copied.
                 let is_allowed = part.design.iter().all(|it| it.check_world(run.world()).is_ok());
@@ -338,7 +344,8 @@ impl Grading {
             };
             let action_text = describe_action(run, action);
             run.replay_action(action).map_err(|_| PartError::NotReplayable)?;
-            replay.last_action = action_text.map(|action_text| (action_text, *time)).or(replay.last_action);
+            replay.last_action =
+                action_text.map(|action_text| (action_text, *time)).or(replay.last_action);
             replay.played += 1;
             events = events.saturating_sub(10);
         }
@@ -410,7 +417,9 @@ fn first_broken_rule(
     exercise: &Exercise,
     last: Option<&(String, u64)>,
 ) -> Option<(TaskMistake, u64)> {
-    let rules = with_check_context(run, begin, |check_context| evaluate_checks(check_context, &exercise.rules));
+    let rules = with_check_context(run, begin, |check_context| {
+        evaluate_checks(check_context, &exercise.rules)
+    });
     let broken = rules.iter().position(|holds| !holds)?;
     let log = run.log();
     let failed =
@@ -419,7 +428,10 @@ fn first_broken_rule(
             _ => None,
         });
     let failed = failed.map(|(command, at)| (command, at.micros_since(begin.at)));
-    failed.as_ref().or(last).map(|(action_text, at)| (TaskMistake::BrokenRule(action_text.clone(), broken), *at))
+    failed
+        .as_ref()
+        .or(last)
+        .map(|(action_text, at)| (TaskMistake::BrokenRule(action_text.clone(), broken), *at))
 }
 
 /// The part's result, and the time of its mistake.
@@ -433,9 +445,14 @@ fn evaluate_part(
     run.finish_replay();
     let begin = replay.begin;
     let (mut goals, rules) = with_check_context(run, begin, |check_context| {
-        (evaluate_checks(check_context, &exercise.goals), evaluate_checks(check_context, &exercise.rules))
+        (
+            evaluate_checks(check_context, &exercise.goals),
+            evaluate_checks(check_context, &exercise.rules),
+        )
     });
-    if former.is_some_and(|goal| with_check_context(run, begin, |check_context| goal.holds(check_context))) {
+    if former.is_some_and(|goal| {
+        with_check_context(run, begin, |check_context| goal.holds(check_context))
+    }) {
         goals.fill(true);
     }
     goals.extend(replay.answers);
@@ -445,7 +462,8 @@ fn evaluate_part(
         (TaskMistake::Refused(action_text, description), at.micros_since(begin.at))
     });
     // If one action is both, the broken rule explains the grade.
-    let (task_mistake, mistake) = replay.mistake.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
+    let (task_mistake, mistake) =
+        replay.mistake.into_iter().chain(refused).min_by_key(|it| it.1).unzip();
     let actions = describe_actions(run, &replay.work.actions);
     let result = TaskResult {
         part: replay.work.part,
@@ -454,7 +472,10 @@ fn evaluate_part(
         actions,
         mistake: task_mistake,
         duration_us: replay.work.at,
-        matches_recording: replay.work.fingerprint.map(|check_context| check_context == fingerprint(run.world(), &[])),
+        matches_recording: replay
+            .work
+            .fingerprint
+            .map(|check_context| check_context == fingerprint(run.world(), &[])),
         link: link(run, begin.at, setting),
         error: None,
     };

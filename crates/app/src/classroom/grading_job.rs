@@ -27,7 +27,8 @@ fn to_json<S: Serializer>(
 fn from_json<'de, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Result<ExerciseAttempt, HandInError>, D::Error> {
-    serde_json::from_slice(String::deserialize(deserializer)?.as_bytes()).map_err(serde::de::Error::custom)
+    serde_json::from_slice(String::deserialize(deserializer)?.as_bytes())
+        .map_err(serde::de::Error::custom)
 }
 
 /// The result of a grading job.

@@ -88,7 +88,8 @@ impl ClassroomHandler<'_> {
         let Classroom { state, grader, found_none, .. } = &mut self.classroom;
         let are_handouts = !*found_none
             && grader.report.items.iter().all(|it| matches!(it.1, InputOutcome::Handout));
-        state.assignment = (old_count..grader.book.assignments.len()).next_back().or(state.assignment);
+        state.assignment =
+            (old_count..grader.book.assignments.len()).next_back().or(state.assignment);
         let opens_hand_out = are_handouts && state.tab != Some(TeacherTab::Grade);
         state.tab = Some(if opens_hand_out { TeacherTab::HandOut } else { TeacherTab::Grade });
         if opens_hand_out && old_count == grader.book.assignments.len() {

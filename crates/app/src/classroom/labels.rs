@@ -6,7 +6,8 @@ use std::collections::BTreeMap;
 
 /// The title of the exercise that hand-ins with this digest are for.
 pub(crate) fn title(lang: Lang, grader: &Grader, digest: &str) -> String {
-    let known_title = grader.catalog.find(digest).map(|it| &it.title).or(grader.book.titles.get(digest));
+    let known_title =
+        grader.catalog.find(digest).map(|it| &it.title).or(grader.book.titles.get(digest));
     known_title.cloned().unwrap_or_else(|| {
         let digest: String = digest.chars().filter(char::is_ascii_alphanumeric).take(8).collect();
         text(lang, "gradebook-unknown-exercise", &[("digest", digest.into())])

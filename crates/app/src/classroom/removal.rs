@@ -26,10 +26,13 @@ impl ClassroomHandler<'_> {
     /// Removes what the student in this row submitted. Work that a classmate submitted too stays with the classmate.
     pub(super) fn remove_row(&mut self, row: usize) {
         let owners = self.classroom.grader.owners();
-        let Some(row_receipts) = owners.receipts.get(row).filter(|it| !it.is_empty()) else { return };
+        let Some(row_receipts) = owners.receipts.get(row).filter(|it| !it.is_empty()) else {
+            return;
+        };
         let receipts = &mut self.classroom.grader.book.receipts;
         let others = owners.receipts.iter().filter(|it| *it != row_receipts).flatten();
-        let shared_ids: BTreeSet<u64> = others.flat_map(|it| &receipts[it.0].entries).copied().gather();
+        let shared_ids: BTreeSet<u64> =
+            others.flat_map(|it| &receipts[it.0].entries).copied().gather();
         let removed: Vec<_> = row_receipts.iter().rev().map(|it| receipts.remove(it.0)).collect();
         let ids: BTreeSet<u64> = removed.iter().flat_map(|it| &it.entries).copied().gather();
         let entries = self.classroom.grader.book.entries.iter().filter(|it| ids.contains(&it.id));

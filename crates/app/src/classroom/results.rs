@@ -37,7 +37,8 @@ impl ClassResults {
     }
     /// The indexes of all hand-ins, earlier or later, with the same run as hand-in `nth`.
     pub fn same_run_indexes(&self, nth: usize) -> Vec<usize> {
-        let later = self.0.iter().enumerate().filter(|(_, graded)| graded.same_run_as.contains(&nth));
+        let later =
+            self.0.iter().enumerate().filter(|(_, graded)| graded.same_run_as.contains(&nth));
         self.0[nth].same_run_as.iter().copied().chain(later.map(|(other, _)| other)).collect()
     }
     /// The number of hand-ins that solve the exercise.

@@ -61,7 +61,11 @@ impl<'a> UploadPlan<'a> {
         let equivalent = self.sources[1..].iter().filter(|it| it.columns == *columns);
         let mut receipt_titles = self.grader.book.receipts.iter().map(|it| it.assignment.as_str());
         let common = receipt_titles.next().filter(|first| receipt_titles.all(|it| it == *first));
-        [AVERAGE_TITLE].into_iter().chain(equivalent.map(|it| it.title.as_str())).chain(common).collect()
+        [AVERAGE_TITLE]
+            .into_iter()
+            .chain(equivalent.map(|it| it.title.as_str()))
+            .chain(common)
+            .collect()
     }
 
     /// The column for the scores; None for a new one.
@@ -120,7 +124,8 @@ impl<'a> UploadPlan<'a> {
     fn wrong_assignment(&self, lang: Lang) -> Option<String> {
         let mut scores = self.table.students.iter().filter_map(|it| it.mean(&self.source.columns));
         let indexes = 0..self.grader.book.assignments.len();
-        let mut exported = indexes.filter(|it| self.table.assignment.is_none_or(|shown| shown == *it));
+        let mut exported =
+            indexes.filter(|it| self.table.assignment.is_none_or(|shown| shown == *it));
         (scores.all(|it| it == 0) && exported.any(|it| self.grader.is_wrong_assignment(it)))
             .then(|| word(lang, "points-wrong-assignment"))
     }

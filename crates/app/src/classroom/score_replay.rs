@@ -21,7 +21,10 @@ pub(crate) struct ReplayedSolution {
 impl ScoreReplay {
     pub(crate) fn new(lesson: &Lesson, hand_in: HandIn) -> ScoreReplay {
         let hand_in = HandIn { seed: lesson.seed.unwrap_or(hand_in.seed), ..hand_in };
-        ScoreReplay(Box::new(Grading::of(lesson, ExerciseAttempt::new(hand_in, AnswerLog::default()))))
+        ScoreReplay(Box::new(Grading::of(
+            lesson,
+            ExerciseAttempt::new(hand_in, AnswerLog::default()),
+        )))
     }
 
     /// Replays about `events` events. Returns the result of the first task once grading is complete.

@@ -43,7 +43,8 @@ pub struct RemovedWork {
 impl RemovedWork {
     pub(crate) fn of(exercise: Option<&Lesson>, hand_ins: Vec<(String, String)>) -> RemovedWork {
         let title = exercise.map(|lesson| lesson.title.clone()).unwrap_or_default();
-        let text = exercise.filter(|lesson| lesson.id == CUSTOM_ID).map(|lesson| lesson.text.clone());
+        let text =
+            exercise.filter(|lesson| lesson.id == CUSTOM_ID).map(|lesson| lesson.text.clone());
         RemovedWork { title, text, hand_ins }
     }
 }
@@ -141,6 +142,9 @@ impl ExerciseDraft {
 }
 
 /// Reads the JSON value that this browser tab saved under `key`, or the default.
-pub(crate) fn read_tab_value<T: DeserializeOwned + Default>(browser: &BrowserState, key: &str) -> T {
+pub(crate) fn read_tab_value<T: DeserializeOwned + Default>(
+    browser: &BrowserState,
+    key: &str,
+) -> T {
     browser.session_storage.get(key).and_then(|json| from_json(json).ok()).unwrap_or_default()
 }

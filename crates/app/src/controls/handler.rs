@@ -59,7 +59,8 @@ impl ControlsHandler<'_> {
         let Some(run) = &self.cx.run else { return };
         let cut = Action::partition(PlaceSet::of([ix]), PlaceSet::all_but([ix]), true);
         // Only an identical rule counts: one that delays packets or blocks one direction does not isolate the node.
-        let existing = run.world().rules().find(|rule| cut == Action::Rule((*rule).clone())).cloned();
+        let existing =
+            run.world().rules().find(|rule| cut == Action::Rule((*rule).clone())).cloned();
         self.cx.act(existing.map_or(cut, Action::RemoveRule));
     }
 

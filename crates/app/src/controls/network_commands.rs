@@ -137,7 +137,8 @@ impl Commands<'_> {
         }
         let container_ips = self.owners(group)?.into_iter().flat_map(|ix| own_addresses(world, ix));
         let host = world.spec().networks.iter().filter(|_| group.has(Place::Host));
-        let ips: Vec<_> = container_ips.chain(host.map(|it| it.gateway)).map(|it| it.to_string()).collect();
+        let ips: Vec<_> =
+            container_ips.chain(host.map(|it| it.gateway)).map(|it| it.to_string()).collect();
         if ips.is_empty() { Err(NO_EQUIVALENT) } else { Ok(ips) }
     }
 

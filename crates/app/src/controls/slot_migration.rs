@@ -103,7 +103,8 @@ impl SlotMigration {
         let from = slot_selection::owner(run, first).filter(|from| *from != to)?;
         let node = world.node(from)?;
         let owned_slots = node.cluster().me().slots();
-        let slots: Vec<Slot> = owned_slots.iter().filter(|slot| first <= *slot && *slot <= last).collect();
+        let slots: Vec<Slot> =
+            owned_slots.iter().filter(|slot| first <= *slot && *slot <= last).collect();
         let ids = (node.cluster().myself(), world.node(to)?.cluster().myself());
         let transfer = Transfer { from, to, slots: slots.iter().copied().collect() };
         let reshard = reshard_command(world, &transfer);
@@ -146,7 +147,8 @@ impl SlotMigration {
     /// Returns the next step if it is due and the previous job has finished.
     pub fn next(&mut self, run: &Run) -> Option<MoveStep> {
         let now = run.world().now();
-        let is_other_branch = self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
+        let is_other_branch =
+            self.branch.is_some_and(|branch| branch != run.timeline().current_branch());
         if is_other_branch || now + STEP_DELAY < self.next_step_at {
             self.steps.clear();
         }
@@ -173,7 +175,9 @@ impl SlotMigration {
     fn check_completion(&mut self, run: &Run) -> Option<MoveStep> {
         let slots_of = |ix| Some(run.world().node(ix)?.cluster().me().slots());
         let moved_slots = || (self.slots.0..=self.slots.1).filter_map(Slot::new);
-        let owns_any = |ix| slots_of(ix).is_some_and(|slots_of| moved_slots().any(|slot| slots_of.contains(slot)));
+        let owns_any = |ix| {
+            slots_of(ix).is_some_and(|slots_of| moved_slots().any(|slot| slots_of.contains(slot)))
+        };
         if owns_any(self.from) || !owns_any(self.to) {
             let now = run.world().now();
             if now < self.started_at + WAIT_TIMEOUT && run.busy().is_some() {

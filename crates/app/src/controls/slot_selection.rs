@@ -46,8 +46,9 @@ impl SlotSelection {
             let ranges = node.cluster().me().slots().ranges();
             ranges.into_iter().map(|(first, last)| (first.number(), last.number()))
         });
-        let containing = ranges
-            .and_then(|mut owned_ranges| owned_ranges.find(|(first, last)| (*first..=*last).contains(&anchor_slot)));
+        let containing = ranges.and_then(|mut owned_ranges| {
+            owned_ranges.find(|(first, last)| (*first..=*last).contains(&anchor_slot))
+        });
         let range = containing.unwrap_or((anchor_slot, anchor_slot));
         SlotSelection {
             slots: if key.is_some() {
@@ -76,8 +77,9 @@ impl SlotSelection {
         } else {
             (from, (from + extra_slots).min(selection.owner_range.1))
         };
-        let target =
-            Slot::new(to).and_then(|slot| owner(run, slot)).filter(|it| selection.targets.contains(it));
+        let target = Slot::new(to)
+            .and_then(|slot| owner(run, slot))
+            .filter(|it| selection.targets.contains(it));
         let (targets, drop_target) = (target.into_iter().collect(), target.filter(|_| offset != 0));
         *self = SlotSelection {
             slots,

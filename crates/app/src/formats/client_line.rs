@@ -27,7 +27,8 @@ impl ClientLine {
         let (name, args) = text.split_once(' ').unwrap_or((text, ""));
         let config =
             || ClientConfig::parse(args).map_err(|error| LessonError::of_client(line, error));
-        let invalid = |reason: String| LessonError::new(line, "wrong-application").with("why", reason);
+        let invalid =
+            |reason: String| LessonError::new(line, "wrong-application").with("why", reason);
         Ok(Some(match name {
             "application" => match parse_application(args) {
                 Ok(spec) => ClientLine::Application(ClientConfig::of(&spec)),

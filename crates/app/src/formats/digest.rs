@@ -32,7 +32,9 @@ pub(super) fn digest(head: &str, body: &str) -> String {
             BlockKind::Fence("predict" | "check", lines) => {
                 for (_, line) in lines {
                     match split_at_arrow(line) {
-                        Some((description, expression)) => add(&format!("{description:.1}{expression}")),
+                        Some((description, expression)) => {
+                            add(&format!("{description:.1}{expression}"))
+                        }
                         None if line.starts_with('>') => add(line),
                         None => {}
                     }

@@ -36,7 +36,8 @@ pub(crate) fn of_course() -> impl Iterator<Item = Vec<Vec<String>>> {
 
 fn step_names(excerpt: &str) -> Option<Vec<String>> {
     let LessonRef { lesson: key, parts } = LessonRef::decode(excerpt);
-    let later_edition = key.rsplit_once("-v").and_then(|(id, number)| Some((id, index_of(number)?)));
+    let later_edition =
+        key.rsplit_once("-v").and_then(|(id, number)| Some((id, index_of(number)?)));
     let (id, edition) = later_edition.unwrap_or((key, 0));
     Some(of_lesson(id).nth(edition)?.get(parts?)?.iter().map(|it| step_name(id, it)).collect())
 }

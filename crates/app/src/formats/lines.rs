@@ -86,7 +86,10 @@ fn parse_any_line(line: usize, text: &str) -> Result<LessonLine, LessonError> {
             Ok(LessonLine::Directive(text.to_owned()))
         }
         _ => {
-            let live = DIRECTIVES.iter().filter(|directive| directive.is_live()).map(|directive| directive.name);
+            let live = DIRECTIVES
+                .iter()
+                .filter(|directive| directive.is_live())
+                .map(|directive| directive.name);
             Err(LessonError::unknown(
                 line,
                 "wrong-directive",

@@ -55,7 +55,8 @@ impl OmittedWork {
 
     /// How many tries the missing answers to a question have used, and whether one was right.
     pub(crate) fn tries(&self, part: usize, question: usize) -> (usize, bool) {
-        let mut verdicts = self.answers.iter().filter(|it| (it.part, it.question) == (part, question));
+        let mut verdicts =
+            self.answers.iter().filter(|it| (it.part, it.question) == (part, question));
         (verdicts.clone().count(), verdicts.any(|it| it.is_right))
     }
 }

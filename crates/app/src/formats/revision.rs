@@ -21,8 +21,11 @@ impl Lesson {
     pub(crate) fn archived(&self, digest: &str) -> Option<Lesson> {
         // `replaces` is in order, and an archived version also grades those before it.
         let mut since = self.replaces().skip_while(|it| *it != digest);
-        let (_, text) = since
-            .find_map(|it| ARCHIVED.iter().find(|(archived_digest, _)| *archived_digest == LessonRef::decode(it).lesson))?;
+        let (_, text) = since.find_map(|it| {
+            ARCHIVED
+                .iter()
+                .find(|(archived_digest, _)| *archived_digest == LessonRef::decode(it).lesson)
+        })?;
         let mut archived = Lesson::parse(self.source_id(), text).ok()?;
         if let Some(parts) = &self.excerpt {
             archived = archived.excerpt(parts)?;

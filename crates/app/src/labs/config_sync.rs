@@ -43,7 +43,8 @@ pub(crate) fn find_changes(editor: &Editor, history: &UndoHistory) -> Option<Con
         let Some(text) = editor.files().get(path) else { continue };
         let applied: Vec<&Change<'_>> =
             changes.iter().filter(|change| change.can_apply_to(text)).collect();
-        let new_text = applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, current_text));
+        let new_text =
+            applied.iter().fold(text.to_owned(), |text, change| change.apply(&text, current_text));
         for setting in applied.iter().flat_map(|change| change.new_lines()) {
             if !settings.contains(&setting) {
                 settings.push(setting);
@@ -123,7 +124,11 @@ impl Change<'_> {
         let position = lines.iter().position(&is_this_setting).or_else(above);
         let position = position.unwrap_or(lines.len());
         let other_lines = |lines: &[&str]| -> Vec<String> {
-            lines.iter().filter(|line| !is_this_setting(line)).map(|line| (*line).to_owned()).collect()
+            lines
+                .iter()
+                .filter(|line| !is_this_setting(line))
+                .map(|line| (*line).to_owned())
+                .collect()
         };
         let mut new_lines = other_lines(&lines[..position]);
         new_lines.extend(self.after.iter().map(|line| (*line).to_owned()));

@@ -102,7 +102,8 @@ impl Editor {
         let named_servers = servers.iter().zip(server_names::of(spec, &servers));
         let reads_open_file =
             |ix: &ContainerIx| self.parsed.configs.get(ix).is_some_and(|it| *it == self.open_file);
-        let (readers, others): (Vec<_>, Vec<_>) = named_servers.partition(|(ix, _)| reads_open_file(ix));
+        let (readers, others): (Vec<_>, Vec<_>) =
+            named_servers.partition(|(ix, _)| reads_open_file(ix));
         let names =
             |list: Vec<(&ContainerIx, String)>| list.into_iter().map(|(_, name)| name).collect();
         (names(readers), names(others))
@@ -228,7 +229,8 @@ pub(crate) fn with_bus_ports(text: &str) -> Option<(String, u32)> {
         let (Some(host), Some(container)) = (port(host), port(container)) else { continue };
         let bus_mapping = format!("{}:{}", host + ABOVE, container + ABOVE);
         let client_ports = host.checked_sub(ABOVE).zip(container.checked_sub(ABOVE));
-        let is_bus = client_ports.is_some_and(|(host, container)| text.contains(&format!("{host}:{container}")));
+        let is_bus = client_ports
+            .is_some_and(|(host, container)| text.contains(&format!("{host}:{container}")));
         if !is_bus && container + ABOVE <= u32::from(u16::MAX) && !text.contains(&bus_mapping) {
             let indent = &line[..line.len() - line.trim_start().len()];
             lines.push(format!("{indent}- \"{bus_mapping}\""));

@@ -73,7 +73,10 @@ fn expected_ports(spec: &Spec, container: &Container) -> Vec<u16> {
                 || job.namespace == container.namespace
                     && ["127.0.0.1", "localhost"].contains(&host)
         };
-        let endpoints = argv.iter().filter_map(|it| it.split_once(':')).filter(|(host, _)| is_this_container(host));
+        let endpoints = argv
+            .iter()
+            .filter_map(|it| it.split_once(':'))
+            .filter(|(host, _)| is_this_container(host));
         ports.extend(endpoints.filter_map(|(_, port)| port.parse::<u16>().ok()));
     }
     let published = || network.published.iter().map(|it| it.container_port);
@@ -125,13 +128,16 @@ impl Editor {
                 }
             }
         }
-        let (source, source_port) = source.filter(|_| !paths.is_empty() && paths.len() == unconfigured.len())?;
+        let (source, source_port) =
+            source.filter(|_| !paths.is_empty() && paths.len() == unconfigured.len())?;
         let text = self.files().get(source)?;
         let mut copies =
             ConfCopies { source: source.to_string(), ports: Vec::new(), files: Files::new() };
         for (path, container) in paths.iter().zip(unconfigured) {
-            let mut candidates = expected_ports(spec, container).into_iter().chain(source_port..=u16::MAX);
-            let port = candidates.find(|port| !used_ports.contains(&(container.namespace, *port)))?;
+            let mut candidates =
+                expected_ports(spec, container).into_iter().chain(source_port..=u16::MAX);
+            let port =
+                candidates.find(|port| !used_ports.contains(&(container.namespace, *port)))?;
             used_ports.push((container.namespace, port));
             copies.ports.push(port);
             copies.files.insert(path, with_port(text, source_port, port));

@@ -132,10 +132,15 @@ impl LabStore {
     /// The identifier for a new run of the open lab.
     pub(crate) fn next_run(&self) -> RunRef {
         let lab = self.open_run.lab;
-        let saved_numbers = self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.number));
-        let parked =
-            self.parked_runs.iter().map(|parked| parked.run_ref).filter(|parked_ref| parked_ref.lab == lab);
-        let numbers = saved_numbers.chain(parked.map(|parked_ref| parked_ref.run)).chain([self.open_run.run]);
+        let saved_numbers =
+            self.get(lab).into_iter().flat_map(|lab| lab.runs.iter().map(|run| run.number));
+        let parked = self
+            .parked_runs
+            .iter()
+            .map(|parked| parked.run_ref)
+            .filter(|parked_ref| parked_ref.lab == lab);
+        let numbers =
+            saved_numbers.chain(parked.map(|parked_ref| parked_ref.run)).chain([self.open_run.run]);
         RunRef { lab, run: numbers.max().unwrap_or(0) + 1 }
     }
     /// Schedules a save for the next frame, or `MIN_SAVE_INTERVAL_MS` after the previous save if that is later.
@@ -155,7 +160,9 @@ impl LabStore {
     /// Updates this window's references to a lab whose ID has changed.
     pub(crate) fn renumber(&mut self, from: LabId, to: LabId) {
         let parked = self.parked_runs.iter_mut().map(|parked| &mut parked.run_ref);
-        for reference in parked.chain([&mut self.open_run]).filter(|reference| reference.lab == from) {
+        for reference in
+            parked.chain([&mut self.open_run]).filter(|reference| reference.lab == from)
+        {
             reference.lab = to;
         }
     }
@@ -173,7 +180,8 @@ impl LabStore {
             other.name == lab.name
                 && (!lab.name.is_empty() || other.built_in_name == lab.built_in_name)
         };
-        let others = self.labs.iter().filter(|(other_id, other)| **other_id != id && other.is_used());
+        let others =
+            self.labs.iter().filter(|(other_id, other)| **other_id != id && other.is_used());
         others
             .filter(|(_, other)| has_same_name(other))
             .map(|(_, other)| other.name_ordinal + 1)
@@ -205,7 +213,13 @@ impl LabStore {
     }
     /// Updates a lab's files, undo history and one of its runs, if the lab still exists. Earlier runs without actions
     /// are dropped, and only the last `MAX_RUNS` are kept.
-    pub(crate) fn write(&mut self, id: LabId, files: &Files, history: String, run: Option<SavedRun>) {
+    pub(crate) fn write(
+        &mut self,
+        id: LabId,
+        files: &Files,
+        history: String,
+        run: Option<SavedRun>,
+    ) {
         let date = self.date();
         let Some(lab) = self.labs.get_mut(&id) else { return };
         (lab.files, lab.date, lab.undo_history) = (files.clone(), date, history);
@@ -230,8 +244,9 @@ impl LabStore {
                 && saved_runs(lab) == saved_runs(open)
                 && !UndoHistory::read(&lab.undo_history).has_work()
         };
-        let duplicate =
-            |(id, lab): (&LabId, &Lab)| (*id != self.open_run.lab && is_unused_copy(lab)).then_some(*id);
+        let duplicate = |(id, lab): (&LabId, &Lab)| {
+            (*id != self.open_run.lab && is_unused_copy(lab)).then_some(*id)
+        };
         let duplicate = self.labs.iter().find_map(duplicate)?;
         self.labs.remove(&duplicate);
         Some(duplicate)

@@ -71,7 +71,8 @@ impl<'a> LessonState<'a> {
             let tries = self.open_attempt().map(|_| key.question.tries.saturating_sub(omitted));
             let verdicts = key.judge(log.typed(at.part, index), tries.unwrap_or(usize::MAX));
             let right_index = verdicts.iter().position(|it| it.is_right);
-            let shown_index = right_index.or(verdicts.iter().rposition(|it| it.canonical.is_some()));
+            let shown_index =
+                right_index.or(verdicts.iter().rposition(|it| it.canonical.is_some()));
             QuestionState {
                 key,
                 answer: shown_index.and_then(|nth| log.typed(at.part, index).nth(nth)),
@@ -80,7 +81,8 @@ impl<'a> LessonState<'a> {
                     .and_then(|it| it.draft((at.part, index)))
                     .filter(|it| !it.is_empty()),
                 is_right: was_right || right_index.is_some(),
-                tries_left: tries.map(|max_tries| max_tries - verdicts.iter().filter(|it| it.uses_try).count()),
+                tries_left: tries
+                    .map(|max_tries| max_tries - verdicts.iter().filter(|it| it.uses_try).count()),
                 answered_values: verdicts.into_iter().filter_map(|it| it.canonical).collect(),
             }
         })
@@ -90,7 +92,8 @@ impl<'a> LessonState<'a> {
     /// An answer in the open part, at the cursor's time.
     pub(super) fn recorded_answer(self, response: AnswerValue) -> Option<RecordedAnswer> {
         let (at, now) = (self.lessons.active.as_ref()?, self.run.as_ref()?.world().now());
-        let elapsed_us = at.part_start().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
+        let elapsed_us =
+            at.part_start().map_or(0, |begin| now.max(begin.at).micros_since(begin.at));
         Some(RecordedAnswer { part: at.part, response, at: elapsed_us })
     }
 

@@ -199,7 +199,8 @@ impl<'a> LessonState<'a> {
     pub(crate) fn assigned_index(self, id: &str) -> Option<usize> {
         self.assigned_position()?;
         let mut exercises = self.lessons.assignment.as_ref()?.exercises.iter();
-        exercises.position(|it| matches!(&it.handout, Handout::BuiltIn(lesson_id) if lesson_id == id))
+        exercises
+            .position(|it| matches!(&it.handout, Handout::BuiltIn(lesson_id) if lesson_id == id))
     }
 
     /// Whether this built-in exercise is part of what the student is working on.

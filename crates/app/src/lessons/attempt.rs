@@ -75,7 +75,8 @@ impl StudentAttempt {
         let has_failed = |(index, question): (usize, &TypedQuestion)| {
             let verdicts = self.long_answers.iter().chain(&self.log.omitted.answers);
             let question_verdicts = verdicts.filter(|it| (it.part, it.question) == (part, index));
-            question.tries <= tries(index) && question_verdicts.map(|it| it.is_right).max() == Some(false)
+            question.tries <= tries(index)
+                && question_verdicts.map(|it| it.is_right).max() == Some(false)
         };
         let has_open_goals =
             self.log.has_points && self.points.of(part).goals < lesson.parts[part].goal_points();
@@ -157,7 +158,8 @@ impl LessonHandler<'_> {
         };
         let work = self.lesson_state().current_work().and_then(Result::ok).map(with_fingerprint);
         let work = self.record_points(work);
-        if let Some(attempt) = self.attempt_mut().filter(|attempt| !attempt.solved.contains(&part)) {
+        if let Some(attempt) = self.attempt_mut().filter(|attempt| !attempt.solved.contains(&part))
+        {
             attempt.set_work(part, hints, work);
         }
     }

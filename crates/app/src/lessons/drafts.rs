@@ -27,7 +27,9 @@ impl StudentAttempt {
     /// The unsolved parts that have a draft.
     pub(crate) fn parts_with_drafts(&self, steps: std::ops::Range<usize>) -> Vec<usize> {
         let has_draft = |part: &usize| {
-            self.drafts.iter().any(|((draft_part, _), draft)| draft_part == part && !draft.trim().is_empty())
+            self.drafts
+                .iter()
+                .any(|((draft_part, _), draft)| draft_part == part && !draft.trim().is_empty())
         };
         steps.filter(|part| has_draft(part) && !self.has_solved(*part)).collect()
     }

@@ -57,7 +57,8 @@ impl DrillHandler<'_> {
 
     fn next_drill(&mut self, topic: Option<Topic>, answered_count: u32, right_count: u32) {
         *self.question_count += 1;
-        let question_topic = topic.unwrap_or(Topic::ALL[answered_count as usize % Topic::ALL.len()]);
+        let question_topic =
+            topic.unwrap_or(Topic::ALL[answered_count as usize % Topic::ALL.len()]);
         // The seed includes the date, so that each visit gets different questions.
         let seed = Seed(self.date.wrapping_mul(1000).wrapping_add(*self.question_count));
         let drill = (self.question)(question_topic, seed);

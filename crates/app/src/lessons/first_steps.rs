@@ -179,7 +179,8 @@ impl TourStep {
             return Some(TourStep::Done { master: story.node, successor: *by });
         }
         let is_down = story.cluster_outage.is_some_and(|it| it.to.is_none());
-        (is_down || stories.iter().any(|it| !it.is_resolved())).then_some(TourStep::Watch(story.node))
+        (is_down || stories.iter().any(|it| !it.is_resolved()))
+            .then_some(TourStep::Watch(story.node))
     }
 }
 
@@ -219,7 +220,8 @@ fn key_of(run: &Run, master: ContainerIx) -> Option<String> {
     let availability = run.world().availability();
     let is_owned_by_master = |slot: Slot| availability.of(slot).owner == Some(master);
     last_written_key(run).filter(|key| is_owned_by_master(Slot::of(key.as_bytes()))).or_else(|| {
-        let (slot, _) = run.key_census().slots().min_by_key(|(slot, _)| !is_owned_by_master(*slot))?;
+        let (slot, _) =
+            run.key_census().slots().min_by_key(|(slot, _)| !is_owned_by_master(*slot))?;
         Some(String::from_utf8_lossy(&run.list_keys(slot, slot, 1).first()?.name).into_owned())
     })
 }

@@ -87,7 +87,9 @@ impl LessonHandler<'_> {
         let events_before = run.world().events_handled();
         let questions = lesson.questions(part).iter();
         let expected: Vec<_> = questions
-            .map(|it| it.expected(with_check_context(run, begin, |context| it.value.value(context))))
+            .map(|it| {
+                it.expected(with_check_context(run, begin, |context| it.value.value(context)))
+            })
             .collect();
         let servers = server_names(run, begin, &expected);
         if !self.lessons.is_headless {

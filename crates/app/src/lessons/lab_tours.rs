@@ -93,7 +93,8 @@ impl Goal {
             Goal::QueryNode => typed_lines(run).any(is_topology_query),
             Goal::PublishBusPorts => {
                 let project = editor.parsed();
-                let bus_port_codes = [DiagnosticCode::BusPortClosed, DiagnosticCode::BusPortNotPublished];
+                let bus_port_codes =
+                    [DiagnosticCode::BusPortClosed, DiagnosticCode::BusPortNotPublished];
                 project.spec.is_some()
                     && !project.diagnostics.iter().any(|story| bus_port_codes.contains(&story.code))
             }
@@ -105,7 +106,9 @@ impl Goal {
             Goal::ShowPlan => was_plan_prompted(run),
             Goal::Write => last_written_key(run).is_some(),
             Goal::LoseMaster => failures.master_failures().next().is_some(),
-            Goal::AllRefuse => failures.master_failures().any(|story| story.cluster_outage.is_some()),
+            Goal::AllRefuse => {
+                failures.master_failures().any(|story| story.cluster_outage.is_some())
+            }
             Goal::ServeOtherSlots => {
                 failures.master_failures().any(|story| served_other_slots(run, story))
             }
@@ -135,7 +138,10 @@ impl RunFailures<'_> {
     }
     fn was_down_at(&self, ix: ContainerIx, at: Time) -> bool {
         self.stories.iter().filter(|story| story.node == ix && story.began <= at).any(|story| {
-            !story.chapters.iter().any(|chapter| chapter.kind == ChapterKind::Returned && chapter.at <= at)
+            !story
+                .chapters
+                .iter()
+                .any(|chapter| chapter.kind == ChapterKind::Returned && chapter.at <= at)
         })
     }
 }
@@ -184,7 +190,9 @@ fn is_topology_query(line: &str) -> bool {
         [("cluster", &["nodes", "info", "slots", "shards"]), ("--cluster", &["check", "info"])];
     let words: Vec<String> = line.split_whitespace().map(str::to_lowercase).collect();
     words.windows(2).any(|pair| {
-        WAYS.iter().any(|(first, subcommands)| pair[0] == *first && subcommands.contains(&pair[1].as_str()))
+        WAYS.iter().any(|(first, subcommands)| {
+            pair[0] == *first && subcommands.contains(&pair[1].as_str())
+        })
     })
 }
 

@@ -29,9 +29,11 @@ pub(crate) fn of(state: LessonState<'_>, prediction: &PredictionRun) -> Vec<(Tim
     };
     let is_within = |at: Time| begin.at < at && at <= prediction.end;
     let mut moments = Vec::new();
-    let stories = run.stories_of(prediction.branch_id()).filter(|_| !state.lessons.hides_replicas());
+    let stories =
+        run.stories_of(prediction.branch_id()).filter(|_| !state.lessons.hides_replicas());
     for story in stories.into_iter().flat_map(|all| all.all()) {
-        let Some(story) = story.until(prediction.end).filter(|it| is_within(it.began)).map(Rc::new) else {
+        let Some(story) = story.until(prediction.end).filter(|it| is_within(it.began)).map(Rc::new)
+        else {
             continue;
         };
         for (index, chapter) in story.chapters.iter().enumerate() {

@@ -82,7 +82,9 @@ impl LessonState<'_> {
     pub(crate) fn has_open_goals(self) -> bool {
         let attempt = self.open_attempt().filter(|it| it.log.has_points);
         let open = attempt.zip(self.lessons.active.as_ref()).zip(self.part());
-        open.is_some_and(|((attempt, at), part)| attempt.points.of(at.part).goals < part.goal_points())
+        open.is_some_and(|((attempt, at), part)| {
+            attempt.points.of(at.part).goals < part.goal_points()
+        })
     }
 }
 

@@ -80,7 +80,8 @@ impl Presentation {
             return;
         };
         let fresh_timer = Countdown::of_minutes(minutes);
-        let is_unused = fresh_timer.left_ms(now_ms).abs_diff(timer.left_ms(now_ms)) < TIMER_GRACE_MS;
+        let is_unused =
+            fresh_timer.left_ms(now_ms).abs_diff(timer.left_ms(now_ms)) < TIMER_GRACE_MS;
         *timer = if action == TimerAction::Leave && is_unused {
             fresh_timer
         } else {

@@ -53,7 +53,9 @@ impl Progress {
             .0
             .iter()
             .filter(|(id, _)| matches!(ProgressKey::decode(id), ProgressKey::Lesson(_)));
-        lessons.max_by_key(|(_, progress)| (!progress.done, progress.date)).map(|(id, _)| id.as_str())
+        lessons
+            .max_by_key(|(_, progress)| (!progress.done, progress.date))
+            .map(|(id, _)| id.as_str())
     }
     /// The unfinished lesson of the library, if that is what the learner worked on last.
     pub(crate) fn interrupted_lesson(&self) -> Option<(&str, &LessonProgress)> {
@@ -70,9 +72,11 @@ impl LessonState<'_> {
         match self.open_attempt() {
             Some(attempt) => tasks(lesson).any(|task| task == part) && !attempt.has_solved(part),
             None if at.presented.is_some() => false,
-            None => {
-                self.lessons.progress.of(&at.id).is_some_and(|progress| progress.unsolved.contains(&part))
-            }
+            None => self
+                .lessons
+                .progress
+                .of(&at.id)
+                .is_some_and(|progress| progress.unsolved.contains(&part)),
         }
     }
 }

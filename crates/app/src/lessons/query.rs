@@ -56,8 +56,10 @@ impl<'a> LessonState<'a> {
             ValuesAt::End(prediction) => prediction,
         };
         let run = self.run.as_ref()?;
-        let (log, service_history) =
-            (run.timeline().log_of(prediction.branch), run.timeline().availability_of(prediction.branch));
+        let (log, service_history) = (
+            run.timeline().log_of(prediction.branch),
+            run.timeline().availability_of(prediction.branch),
+        );
         let end = log.partition_point(|entry| entry.at <= prediction.end);
         self.with_check_context(|context| {
             let begin = (run.log().len() - context.log.len()).min(end);

@@ -218,7 +218,8 @@ impl SavedProgress {
         let latest_chapter = chapters
             .iter()
             .find(|it| it.iter().any(|it| it == latest || it == editions::newest(latest)));
-        if latest_chapter.is_none_or(|names| names.iter().any(|it| steps.get(it) != uncarried_steps.get(it)))
+        if latest_chapter
+            .is_none_or(|names| names.iter().any(|it| steps.get(it) != uncarried_steps.get(it)))
             && let Some(unfinished) =
                 chapters.iter().flatten().find(|it| steps.get(*it).is_none_or(|it| !it.done))
         {

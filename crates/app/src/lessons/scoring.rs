@@ -146,7 +146,8 @@ impl<'a> LessonState<'a> {
         let Some((part, (goals, rules))) = self.part().zip(self.checks()) else { return false };
         goals.iter().chain(&rules).all(|holds| *holds)
             && self.questions().iter().all(|it| it.is_right)
-            && self.with_check_context(|context| part.conditions().all(|it| it.holds(context, true)))
+            && self
+                .with_check_context(|context| part.conditions().all(|it| it.holds(context, true)))
                 == Some(true)
     }
 

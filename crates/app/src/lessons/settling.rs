@@ -22,7 +22,8 @@ impl LessonState<'_> {
         self.current_work()?.ok()?.actions.last()?;
         let ((lesson, at), run) = (self.lessons.open_lesson()?, self.run.as_ref()?);
         // After a rewind, waiting would repeat the actions that the student went back from.
-        let (last_action_at, _) = run.timeline().actions().last().filter(|it| it.0 <= run.world().now())?;
+        let (last_action_at, _) =
+            run.timeline().actions().last().filter(|it| it.0 <= run.world().now())?;
         let (begin, mut points) = (at.part_start()?, self.open_attempt()?.points.clone());
         let mut goal_points =
             |run: &Run| points.assess((lesson, at.part), run, begin, PartPoints::default()).goals;

@@ -18,11 +18,13 @@ pub(crate) fn restart(session: &mut Session, pins: &Pins) -> Result<(), String> 
             .map_err(|refusal| refusal.to_string());
     }
     let project = (&Caller::default(), session.editor.files());
-    let pinned_spec =
-        addresses::read(&pins.addresses, old_run.initial_spec(), project, None).and_then(|it| it.spec);
+    let pinned_spec = addresses::read(&pins.addresses, old_run.initial_spec(), project, None)
+        .and_then(|it| it.spec);
     let spec = pinned_spec.as_ref().unwrap_or(old_run.initial_spec());
-    let new_run = Run::formed_with_pins(spec, pins, old_run).map_err(|refusal| refusal.to_string())?;
-    let (awaits_action, was_playing) = (session.simulation.awaits_first_action, session.playback.playing);
+    let new_run =
+        Run::formed_with_pins(spec, pins, old_run).map_err(|refusal| refusal.to_string())?;
+    let (awaits_action, was_playing) =
+        (session.simulation.awaits_first_action, session.playback.playing);
     session.enter_run(session.labs.open(), new_run);
     session.playback_handler().restore_narration();
     session.playback.play_if(was_playing);

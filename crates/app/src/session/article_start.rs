@@ -42,7 +42,8 @@ impl Session {
     fn prepare_article(&mut self) {
         let has_library = !self.lessons.library().is_empty() || self.lessons.has_load_failed;
         let is_ready = self.opening.is_none() && !self.awaits_keys();
-        let can_start = |article: &mut Article| is_ready && (article.lesson.is_empty() || has_library);
+        let can_start =
+            |article: &mut Article| is_ready && (article.lesson.is_empty() || has_library);
         let Some(article) = self.embed.pending_article.take_if(can_start) else { return };
         let notice = self.notice.take_if(|it| matches!(it, Notice::InvalidOption(_)));
         let result = match article.lesson.as_str() {
@@ -57,7 +58,8 @@ impl Session {
 
     fn open_lesson(&mut self, name: &str) -> Result<(), String> {
         if self.lessons.named(name).is_none() {
-            let lesson_ids: Vec<&str> = self.lessons.library().iter().map(|lesson| lesson.id.as_str()).collect();
+            let lesson_ids: Vec<&str> =
+                self.lessons.library().iter().map(|lesson| lesson.id.as_str()).collect();
             let args = [("name", name.into()), ("all", lesson_ids.join(", ").into())];
             return Err(text(self.page.lang, "cue-no-lesson", &args));
         }

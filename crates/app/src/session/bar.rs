@@ -79,7 +79,8 @@ pub(super) fn sync(session: &mut Session) {
     let tab_for_run =
         session.run.as_ref().and_then(|run| session.controls.playground.follow_run(run, is_copy));
     // The controls that complete a drawn partition are in the Failures tab.
-    let wanted_tab = session.controls.partition_draft.as_ref().map(|_| ControlTab::Failures).or(tab_for_run);
+    let wanted_tab =
+        session.controls.partition_draft.as_ref().map(|_| ControlTab::Failures).or(tab_for_run);
     let tabs = session.screen().tabs;
     let mut candidates = wanted_tab.into_iter().chain([session.navigation.tab]).chain(tabs.iter());
     if let Some(tab) = candidates.find(|tab| tabs.has(*tab)) {

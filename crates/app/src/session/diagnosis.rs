@@ -201,7 +201,11 @@ impl Session {
             return Some(Visibility::Open);
         }
         let has_formed = !run.world().spec().is_fresh()
-            || run.timeline().availability().iter().any(|(_, availability)| 0 < availability.served());
+            || run
+                .timeline()
+                .availability()
+                .iter()
+                .any(|(_, availability)| 0 < availability.served());
         if !has_formed {
             return (diagnosis.self_recovery == SelfRecovery::No).then_some(Visibility::Pill);
         }

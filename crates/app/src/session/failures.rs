@@ -58,7 +58,8 @@ pub(super) fn close_list_on_menu(session: &mut Session, message: &Message) {
 fn cut_off(session: &mut Session, node: ContainerIx) {
     let Some(run) = &session.run else { return };
     let action = Action::partition(PlaceSet::of([node]), PlaceSet::all_but([node]), true);
-    if run.world().rules().any(|rule| matches!(&action, Action::Rule(new_rule) if new_rule == rule)) {
+    if run.world().rules().any(|rule| matches!(&action, Action::Rule(new_rule) if new_rule == rule))
+    {
         return;
     }
     session.context().act(action);

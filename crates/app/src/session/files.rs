@@ -279,9 +279,14 @@ impl Session {
         }
         // Cluster listings printed by nodes are not project files. Several listings are read as one text.
         let is_paste_dialog = self.page.dialog == Some(Dialog::Paste);
-        let is_listing = |(_, text): &(&str, &str)| (is_paste_dialog && !is_compose(text)) || is_cluster(text);
-        let is_listing_or_pods = |file: &(&str, &str)| is_listing(file) || paste::Listing::read(file.1).has_pods();
-        if files.compose_file().is_none() && entries.iter().all(is_listing_or_pods) && entries.iter().any(is_listing) {
+        let is_listing =
+            |(_, text): &(&str, &str)| (is_paste_dialog && !is_compose(text)) || is_cluster(text);
+        let is_listing_or_pods =
+            |file: &(&str, &str)| is_listing(file) || paste::Listing::read(file.1).has_pods();
+        if files.compose_file().is_none()
+            && entries.iter().all(is_listing_or_pods)
+            && entries.iter().any(is_listing)
+        {
             let texts: Vec<&str> = entries.iter().map(|(_, text)| *text).collect();
             return self.offer_cluster(&texts.join("\n"));
         }
@@ -324,7 +329,8 @@ impl Session {
             self.rename_lab(self.labs.open().lab, name);
         }
         let mut diagnostics = self.editor.parsed().diagnostics.iter();
-        let has_errors = diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
+        let has_errors =
+            diagnostics.any(|diagnostic| diagnostic.code.severity() == Severity::Error);
         if has_errors && self.page.has_room_beside() {
             self.page.show(Panel::Files, true);
         }

@@ -108,7 +108,8 @@ fn after_message(session: &mut Session, before: Before) {
         && session.undo.history.page_steps.last(depth).is_some();
     update_browser_history(session, &before, has_changed && !edits_same_field);
     // After a reload in another topic, Undo first returns to the cluster that it would change.
-    let hides_steps = new_state.location.topic != Topic::Failover && session.undo.history.has_work();
+    let hides_steps =
+        new_state.location.topic != Topic::Failover && session.undo.history.has_work();
     let is_step = match before.cause {
         // A button that undoes a mistake does not create an undo step either.
         Cause::User | Cause::BackOrForward => {
@@ -126,14 +127,16 @@ fn after_message(session: &mut Session, before: Before) {
         // Hide the toast, because its button would undo this step instead of the action that it names.
         session.undo.history.hide_toast();
         let steps = &mut session.undo.history.page_steps;
-        let before = steps.done.pop_if(|_| edits_same_field).map_or(before.state, |step| step.before);
+        let before =
+            steps.done.pop_if(|_| edits_same_field).map_or(before.state, |step| step.before);
         steps.done.push(PageStep { before, after: new_state.clone(), depth });
         steps.done.drain(..steps.done.len().saturating_sub(MAX_STEPS));
         steps.undone.clear();
     }
     let steps = &mut session.undo.history.page_steps;
     steps.done.iter_mut().for_each(|step| step.depth = step.depth.min(depth));
-    let is_reversed = |step: &PageStep| !step.is_edit() && step.before.location == new_state.location;
+    let is_reversed =
+        |step: &PageStep| !step.is_edit() && step.before.location == new_state.location;
     while steps.last(depth).is_some_and(is_reversed) {
         steps.done.pop();
     }

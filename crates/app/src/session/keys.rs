@@ -67,8 +67,11 @@ pub(super) fn sync_client_side(
     before: Option<&RunMark>,
     moves_client: bool,
 ) {
-    let has_user_traffic = |run: &&Run| session.lessons.active.is_none() && actions::traffic(run).is_some();
-    let Some((run, before)) = session.run.as_ref().filter(has_user_traffic).zip(before) else { return };
+    let has_user_traffic =
+        |run: &&Run| session.lessons.active.is_none() && actions::traffic(run).is_some();
+    let Some((run, before)) = session.run.as_ref().filter(has_user_traffic).zip(before) else {
+        return;
+    };
     if moves_client || run.change_since(before).is_some_and(|it| it.0.is_some()) {
         let client_node = client_side::node_beside(run, session.foreground());
         actions::move_traffic(&mut session.context(), client_node);

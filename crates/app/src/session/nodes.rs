@@ -353,7 +353,9 @@ fn open_form(session: &mut Session, master: ContainerIx) {
 
 /// Opens the form for one slot, with the next master as its target.
 pub(super) fn propose_move(session: &mut Session, slot: Slot) {
-    let Some(availability) = session.run.as_ref().map(|run| run.world().availability()) else { return };
+    let Some(availability) = session.run.as_ref().map(|run| run.world().availability()) else {
+        return;
+    };
     let (owner, mut masters) = (availability.of(slot).owner, availability.owners());
     let next = masters.iter().position(|it| Some(*it) == owner).map_or(0, |index| index + 1);
     masters.rotate_left(next);

@@ -391,7 +391,8 @@ impl Session {
     pub(crate) fn new_lab_from_setting(&mut self, context: Option<&RecordingContext>) {
         let built_in = context.and_then(|context| labs::find(&context.built_in_lab));
         let shared_files = || context.map(|context| context.files.clone()).unwrap_or_default();
-        let files = built_in.map_or_else(shared_files, |built_in| built_in.files_in(self.page.lang));
+        let files =
+            built_in.map_or_else(shared_files, |built_in| built_in.files_in(self.page.lang));
         self.new_lab(files);
         let Some(context) = context else { return };
         let open = self.labs.open().lab;

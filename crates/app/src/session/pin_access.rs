@@ -46,8 +46,13 @@ impl Session {
         } else {
             self.console_target()
         };
-        let request =
-            Request::new(run, Origin { beside, prompt }, key, operation, self.controls.pins.value())?;
+        let request = Request::new(
+            run,
+            Origin { beside, prompt },
+            key,
+            operation,
+            self.controls.pins.value(),
+        )?;
         let request =
             if self.lessons.pace() == Some(Pace::Wait) { request.paused() } else { request };
         Some(if operation == KeyOperation::Write && self.controls.pins.waits_for_replica {

@@ -57,7 +57,8 @@ fn send(session: &mut Session, key: Option<Vec<u8>>, operation: KeyOperation) {
     } else {
         session.can_send_to_pin()
     };
-    if let Some(request) = key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, operation))
+    if let Some(request) =
+        key.filter(|_| is_allowed).and_then(|it| session.pin_request(&it, operation))
     {
         let foreground = session.foreground();
         request.send(&mut session.context(), foreground);

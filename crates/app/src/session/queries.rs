@@ -59,7 +59,8 @@ impl Session {
     /// Whether the files describe a different cluster than the running one. Comments do not count.
     pub fn is_changed(&self) -> bool {
         let running_spec = self.original_run().map(Run::initial_spec);
-        running_spec.is_some_and(|running_spec| Some(running_spec) != self.editor.parsed().spec.as_ref())
+        running_spec
+            .is_some_and(|running_spec| Some(running_spec) != self.editor.parsed().spec.as_ref())
             && !self.editor.is_blank()
     }
     /// The edit of the open config file that can be copied to the other servers' files.

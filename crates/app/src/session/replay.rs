@@ -213,10 +213,14 @@ fn save_as_run(session: &mut Session) {
 
 fn compare(session: &mut Session) {
     stage(session, false);
-    let (Some(open_comparison), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
+    let (Some(open_comparison), Some(run)) = (&session.simulation.replays.comparison, &session.run)
+    else {
         return;
     };
-    let Some(options) = compare_options(run, open_comparison.incident, &open_comparison.change) else { return };
+    let Some(options) = compare_options(run, open_comparison.incident, &open_comparison.change)
+    else {
+        return;
+    };
     let before_fault = Time(open_comparison.incident.at.0.saturating_sub(1));
     if open_comparison.is_computing() {
         close(session);
@@ -260,7 +264,9 @@ pub(super) fn advance(session: &mut Session) {
         if !comparison.is_computing() {
             let incident = comparison.incident;
             let story = incident.story(run).and_then(|original_story| {
-                run.stories().all().position(|it| (it.node, it.began) == (original_story.node, original_story.began))
+                run.stories().all().position(|it| {
+                    (it.node, it.began) == (original_story.node, original_story.began)
+                })
             });
             session.playback_handler().restore_narration();
             story.into_iter().for_each(|story| session.playback_handler().open_card(story));
@@ -320,7 +326,8 @@ pub(super) fn before_message(session: &mut Session, msg: &Message) {
 
 /// Runs after a message. An action ends the comparison, and the run in which it was done continues.
 pub(super) fn after_message(session: &mut Session) {
-    let (Some(open_comparison), Some(run)) = (&session.simulation.replays.comparison, &session.run) else {
+    let (Some(open_comparison), Some(run)) = (&session.simulation.replays.comparison, &session.run)
+    else {
         return;
     };
     match (open_comparison.is_outdated(run), open_comparison.is_staged) {

@@ -155,7 +155,8 @@ impl Session {
     }
 
     fn on_build(&mut self, msg: BuildMessage) {
-        let creates_cluster = msg == BuildMessage::Create && self.tools.builder.field_error().is_none();
+        let creates_cluster =
+            msg == BuildMessage::Create && self.tools.builder.field_error().is_none();
         // The steps of the lab's own cluster lead back to it, and not to the builder's other layout.
         let returns_to_lab = msg == BuildMessage::Steps(CreateStepsMessage::Close)
             && self.tools.builder.steps().is_some_and(|it| it.is_of_lab());

@@ -34,7 +34,9 @@ impl Session {
                 saved.branches.is_empty() && 1 < run.timeline().branch_views().count()
             };
             self.storage.long_runs.retain(|other| *other != run_ref);
-            self.storage.long_runs.extend(saved.as_ref().is_none_or(lost_branches).then_some(run_ref));
+            self.storage
+                .long_runs
+                .extend(saved.as_ref().is_none_or(lost_branches).then_some(run_ref));
         }
         let undo_text = self
             .undo
@@ -157,7 +159,9 @@ impl Session {
             None => {}
         }
         self.labs.distinguish_open_lab_from(id);
-        if let Some(opening_run) = self.opening_run_ref().filter(|opening_run| opening_run.lab == id) {
+        if let Some(opening_run) =
+            self.opening_run_ref().filter(|opening_run| opening_run.lab == id)
+        {
             self.close_opening();
             self.go_to(opening_run);
         }
@@ -275,7 +279,8 @@ impl Session {
     fn go_to_lab(&mut self, lab: LabId, history_update: HistoryUpdate) {
         let parked = self.labs.parked_runs.iter().rev().find(|parked| parked.run_ref.lab == lab);
         let last = self.labs.get(lab).and_then(|lab| lab.runs.last());
-        let run = parked.map(|parked| parked.run_ref.run).or(last.map(|run| run.number)).unwrap_or(0);
+        let run =
+            parked.map(|parked| parked.run_ref.run).or(last.map(|run| run.number)).unwrap_or(0);
         self.go_to_run(RunRef { lab, run }, history_update);
         crate::learning::flow::design::prepare_saved(self, lab);
     }

@@ -66,8 +66,10 @@ fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView
         && !lesson_state.hides_replicas()
         && !lesson_state.awaits_answer()
         && !lesson_state.has_graded_questions();
-    options.has_undo =
-        lesson_state.active.iter().any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
+    options.has_undo = lesson_state
+        .active
+        .iter()
+        .any(|at| matches!(at.phase, PartPhase::Working | PartPhase::Solved));
     options.has_timeline &= part.offers(Control::Timeline);
     options.has_prompt &= part.offers(Control::Prompt);
     options.has_views &= part.offers(Control::Views);

@@ -109,7 +109,8 @@ impl Session {
         session.resume_classroom();
         session.lessons.restore(stored);
         session.has_chosen_language = stored.local_storage.contains_key("lang");
-        let speed = stored.local_storage.get("speed").map(|stored| PlaybackSpeed::from_stored(stored));
+        let speed =
+            stored.local_storage.get("speed").map(|stored| PlaybackSpeed::from_stored(stored));
         session.playback.speed = speed.unwrap_or_default();
         let last = session.last_open(stored);
         match (&stored.link, last) {
@@ -265,8 +266,9 @@ impl Session {
     fn last_open(&mut self, stored: &BrowserState) -> Option<RunRef> {
         let has_flag = |key: &str| stored.session_storage.contains_key(key);
         let has_crashed = has_flag("trial") || has_flag(super::opening::REPLAYING_KEY);
-        for key in
-            ["trial", super::opening::REPLAYING_KEY, "fresh"].into_iter().filter(|key| has_flag(key))
+        for key in ["trial", super::opening::REPLAYING_KEY, "fresh"]
+            .into_iter()
+            .filter(|key| has_flag(key))
         {
             self.effects.push(Effect::SetTabValue { key: key.into(), value: None });
         }
@@ -279,7 +281,8 @@ impl Session {
                 self.labs.put(open.lab, Some(lab));
             }
             // The browser's history entry names its lab, which takes precedence.
-            run_to_open = Some(open).filter(|open| stored.lab.is_none_or(|lab| LabId(lab) == open.lab));
+            run_to_open =
+                Some(open).filter(|open| stored.lab.is_none_or(|lab| LabId(lab) == open.lab));
         }
         last_moment::restore(&mut self.labs, stored);
         if let Some(previous_run) = tab_run.filter(|_| !has_crashed && !has_flag("fresh")) {

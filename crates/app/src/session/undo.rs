@@ -38,13 +38,14 @@ impl Session {
         let (Some(mark), Some(run)) = (before, &self.run) else { return };
         let Some((entry, forked_from)) = run.change_since(&mark) else { return };
         let run_instance_id = run.instance_id();
-        let switch_back = |to| Transition::SwitchBranch { run_instance_id, to, hides_previous: true };
+        let switch_back =
+            |to| Transition::SwitchBranch { run_instance_id, to, hides_previous: true };
         let transition = forked_from.map_or(Transition::RevertSince(mark), switch_back);
         let entry = entry.map(|entry| UserAction::RunAction(Box::new(entry.clone())));
         let started_move = self.controls.migration.as_mut().and_then(SlotMigration::take_start);
-        match entry
-            .map(|entry| started_move.map_or(entry, |(slots, to)| UserAction::MovedSlots { slots, to }))
-        {
+        match entry.map(|entry| {
+            started_move.map_or(entry, |(slots, to)| UserAction::MovedSlots { slots, to })
+        }) {
             Some(action) => self.record_undo_step(action, transition),
             // Read-only commands leave nothing to undo.
             None => {
@@ -187,7 +188,10 @@ impl Session {
                     self.run.as_mut().filter(|run| run.instance_id() == mark.run_instance_id())?;
                 let (run_instance_id, to) = (run.instance_id(), run.timeline().current_branch());
                 let has_reached_time = run.undo_since(&mark);
-                (Transition::SwitchBranch { run_instance_id, to, hides_previous: true }, !has_reached_time)
+                (
+                    Transition::SwitchBranch { run_instance_id, to, hides_previous: true },
+                    !has_reached_time,
+                )
             }
             Transition::SwitchBranch { run_instance_id, to, hides_previous } => {
                 let run = self.run.as_mut().filter(|run| run.instance_id() == run_instance_id)?;
@@ -195,12 +199,24 @@ impl Session {
                 if !hides_previous && !run.undone_branches.contains(&to) {
                     run.switch(to);
                     return Some((
-                        Transition::SwitchBranch { run_instance_id, to: previous_branch, hides_previous },
+                        Transition::SwitchBranch {
+                            run_instance_id,
+                            to: previous_branch,
+                            hides_previous,
+                        },
                         false,
                     ));
                 }
-                let (has_reached_time, hides_previous) = run.switch_at_current_time(to, hides_previous);
-                (Transition::SwitchBranch { run_instance_id, to: previous_branch, hides_previous }, !has_reached_time)
+                let (has_reached_time, hides_previous) =
+                    run.switch_at_current_time(to, hides_previous);
+                (
+                    Transition::SwitchBranch {
+                        run_instance_id,
+                        to: previous_branch,
+                        hides_previous,
+                    },
+                    !has_reached_time,
+                )
             }
             Transition::OpenRun(run_ref) => {
                 self.go_back_to(run_ref);

@@ -54,7 +54,9 @@ impl NetworkPartition {
         let cut_off_nodes = || self.cut_off.iter().copied();
         let (these, others) = match self.scope {
             Scope::Others => (PlaceSet::of(cut_off_nodes()), PlaceSet::all_but(cut_off_nodes())),
-            Scope::Pair => (PlaceSet::of(cut_off_nodes().take(1)), PlaceSet::of(cut_off_nodes().skip(1))),
+            Scope::Pair => {
+                (PlaceSet::of(cut_off_nodes().take(1)), PlaceSet::of(cut_off_nodes().skip(1)))
+            }
         };
         let (from, to) =
             if self.direction == CutDirection::In { (others, these) } else { (these, others) };

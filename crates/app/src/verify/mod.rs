@@ -42,7 +42,9 @@ pub fn verify_exercise(template: &Lesson, students: Range<usize>) -> ExerciseRep
         let name = student_name(student + 1);
         let mut student_report = ExerciseReport { students: 1, ..ExerciseReport::default() };
         match ExerciseRun::start(template, &name) {
-            Ok(mut run) => previous_answers = verify_student(&mut run, &previous_answers, &mut student_report),
+            Ok(mut run) => {
+                previous_answers = verify_student(&mut run, &previous_answers, &mut student_report)
+            }
             Err(finding) => student_report.findings.push(finding),
         }
         report = report.merge(student_report);

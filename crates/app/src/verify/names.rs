@@ -33,7 +33,8 @@ pub(super) fn unknown(run: &ExerciseRun, part: usize) -> Vec<Problem> {
             known.iter().filter(|it| it.0 == kind).map(|it| it.1.as_str()).collect();
         (!known.contains(&name)).then(|| Problem::UnknownName(kind, name.into(), known.join(", ")))
     };
-    let names = expressions.iter().flat_map(Expression::names).chain(shown_nodes).filter_map(problem);
+    let names =
+        expressions.iter().flat_map(Expression::names).chain(shown_nodes).filter_map(problem);
     let terms = expressions.iter().flat_map(Expression::subexpressions);
     names.chain(terms.filter_map(|it| unknown_slot(it).or_else(|| ignored_deadline(it)))).collect()
 }

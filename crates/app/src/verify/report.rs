@@ -212,6 +212,7 @@ fn line_of(file: &str, part: usize, needles: &[&str]) -> usize {
     let lines: Vec<(usize, &str)> = (1..).zip(file.lines()).collect();
     let sections: Vec<_> = lines.chunk_by(|_, next| !next.1.starts_with("## ")).collect();
     let Some(part_lines) = sections.get(part + 1) else { return 1 };
-    let find = |needle: &&str| part_lines.iter().chain(sections[0]).find(|it| it.1.contains(*needle));
+    let find =
+        |needle: &&str| part_lines.iter().chain(sections[0]).find(|it| it.1.contains(*needle));
     needles.iter().find_map(find).unwrap_or(&part_lines[0]).0
 }

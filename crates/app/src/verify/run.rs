@@ -220,7 +220,8 @@ impl ExerciseRun {
             self.lesson.questions(self.part).iter().zip(self.session.lessons.expected_answers());
         questions.find_map(|(question, expected)| {
             let only_expected = [expected.to_string()];
-            let offered = if question.choices.is_empty() { &only_expected[..] } else { &question.choices };
+            let offered =
+                if question.choices.is_empty() { &only_expected[..] } else { &question.choices };
             let is_right = |it: &String| !it.is_empty() && expected.accepts(it) == Some(true);
             let value = self
                 .session

@@ -83,7 +83,8 @@ pub fn still(session: &mut Session, file: String) -> Option<PictureFrames> {
 
 /// Opens the recording at its last moment in embed mode, which saves nothing and shows no greeting.
 pub(crate) fn open(recording: &str, options: PictureOptions) -> Result<Session, String> {
-    let article = Article { lang: Some(options.lang), theme: Some(options.theme), ..Article::default() };
+    let article =
+        Article { lang: Some(options.lang), theme: Some(options.theme), ..Article::default() };
     let page = Page { stage_size: STAGE_SIZE, ..article.apply_to_page(Page::default()) };
     let browser = BrowserState {
         link: Some(recording.to_owned()),

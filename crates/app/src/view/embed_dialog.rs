@@ -31,11 +31,13 @@ pub fn draw(session: &Session, stage: &Stage) -> Option<EmbedView> {
     let embedded = Embedded::new(session, embedding, link, stage);
     let has_no_lesson = article.lesson.is_empty();
     let topic = embed_snippets::topic(session, article);
-    let length_warning = if topic == Topic::Build && session.tools.builder.shared_address().is_none() {
-        Some("embed-output-too-long")
-    } else {
-        (has_no_lesson && embedded.has_link() && !session.share_fits_in_link()).then_some("embed-too-long")
-    };
+    let length_warning =
+        if topic == Topic::Build && session.tools.builder.shared_address().is_none() {
+            Some("embed-output-too-long")
+        } else {
+            (has_no_lesson && embedded.has_link() && !session.share_fits_in_link())
+                .then_some("embed-too-long")
+        };
     let fits = length_warning.is_none();
     let lessons = session.lessons.library().iter().filter(|_| !has_no_lesson);
     let is_single_file = links::is_file(&session.page) || address.ends_with("slotlab.html");
@@ -141,16 +143,23 @@ fn rows(
         choice(label_of("embed-beginning"), EmbedMessage::StartAtBeginning, !at.is_empty()),
     ];
     start_choices.extend(offered.map(|option| {
-        choice(label_of("embed-lesson"), EmbedMessage::Lesson(option.id.clone()), !lesson.is_empty())
+        choice(
+            label_of("embed-lesson"),
+            EmbedMessage::Lesson(option.id.clone()),
+            !lesson.is_empty(),
+        )
     }));
     let load_choices = [
         ("embed-click", LoadWhen::Click),
         ("embed-seen", LoadWhen::Visible),
         ("embed-now", LoadWhen::Now),
     ]
-    .map(|(id, option)| choice(label_of(id), EmbedMessage::SetLoadWhen(option), option == embedded.load_when));
+    .map(|(id, option)| {
+        choice(label_of(id), EmbedMessage::SetLoadWhen(option), option == embedded.load_when)
+    });
     let heights = [AUTO_HEIGHT, 300, 360, 420, 480, 600].map(|option| {
-        let label = if option == AUTO_HEIGHT { label_of("embed-height-auto") } else { option.to_string() };
+        let label =
+            if option == AUTO_HEIGHT { label_of("embed-height-auto") } else { option.to_string() };
         choice(label, EmbedMessage::Height(option), option == embedding.height)
     });
     let langs = [
@@ -172,7 +181,10 @@ fn rows(
     if embedded.kind != EmbedKind::HashWidget {
         rows.push((label_of("embed-height"), heights.into()));
     }
-    rows.extend([(label_of("embed-language"), langs.into()), (label_of("embed-theme"), themes.into())]);
+    rows.extend([
+        (label_of("embed-language"), langs.into()),
+        (label_of("embed-theme"), themes.into()),
+    ]);
     rows
 }
 

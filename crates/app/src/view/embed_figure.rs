@@ -41,7 +41,8 @@ pub(super) fn content<'a>(
 #[inline(never)]
 fn find_content(session: &Session, embedding: &Embedding, link: &str) -> FigureContent {
     let view = Some(session.stage_kind()).filter(|it| *it != StageKind::Ring);
-    let mut common_options: Options = view.map(|it| ("view", it.name().into())).into_iter().collect();
+    let mut common_options: Options =
+        view.map(|it| ("view", it.name().into())).into_iter().collect();
     common_options.extend(session.controls.pins.address());
     let describe = |it: &Session| {
         let run = it.run.as_ref()?;
@@ -51,11 +52,13 @@ fn find_content(session: &Session, embedding: &Embedding, link: &str) -> FigureC
         let reader = session.for_figure(options, None).filter(|it| it.notice.is_none());
         reader.is_some_and(|it| describe(&it) == describe(session))
     };
-    let readable =
-        readable_options(session, link).map(|it| [it, common_options.clone()].concat()).filter(is_same);
+    let readable = readable_options(session, link)
+        .map(|it| [it, common_options.clone()].concat())
+        .filter(is_same);
     let needs_link = readable.is_none();
     let mut options = readable.unwrap_or(common_options);
-    options.extend((!embedding.article.at.is_empty()).then(|| ("at", embedding.article.at.clone())));
+    options
+        .extend((!embedding.article.at.is_empty()).then(|| ("at", embedding.article.at.clone())));
     let mut content = FigureContent { options, needs_link, ..FigureContent::default() };
     if let Some(mut reader) = reader_session(session, embedding, &content, link) {
         skip_to_end(&mut reader);
@@ -150,7 +153,8 @@ fn line(run: &Run, action: &Action) -> Option<String> {
         Action::RemoveRule(_) => "lift".into(),
         Action::Rule(_) => {
             let kinds = [FaultKind::CutOff, FaultKind::CutReplication, FaultKind::SlowReplication];
-            let mut candidates = run.shown_servers().iter().flat_map(|it| kinds.map(|kind| (kind, *it)));
+            let mut candidates =
+                run.shown_servers().iter().flat_map(|it| kinds.map(|kind| (kind, *it)));
             let (kind, node) = candidates.find(|(kind, node)| {
                 let parsed = run.directive(&fault(*kind, *node));
                 matches!(parsed, Ok(ScriptRequest::Apply(actions)) if actions.first() == Some(action))

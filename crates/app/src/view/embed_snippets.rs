@@ -161,7 +161,8 @@ impl<'a> Embedded<'a> {
     ) -> Embedded<'a> {
         let article = &embedding.article;
         let has_no_lesson = article.lesson.is_empty();
-        let is_untouched = has_no_lesson && session.run.as_ref().is_some_and(|run| run.user_actions() == 0);
+        let is_untouched =
+            has_no_lesson && session.run.as_ref().is_some_and(|run| run.user_actions() == 0);
         let built_in = labs::find_unmodified(session.editor.files())
             .filter(|_| is_untouched)
             .map(|built_in| built_in.name);
@@ -200,7 +201,8 @@ impl<'a> Embedded<'a> {
             ("theme", article.theme.map(|theme| theme.name())),
             ("sketch", Some(&sketch)),
         ];
-        let mut options = [non_empty_options(&content), screen, non_empty_options(&appearance)].concat();
+        let mut options =
+            [non_empty_options(&content), screen, non_empty_options(&appearance)].concat();
         replace_passwords(session, &mut options);
         Embedded {
             base_url: base_url(session),

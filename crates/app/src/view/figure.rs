@@ -117,7 +117,8 @@ fn result(
     let is_reported = |it: &&Change| {
         latest.at < press.before.at || !matches!(it, Change::Moved { .. } | Change::Deleted { .. })
     };
-    let change_texts = changes.iter().filter(is_reported).map(|it| change_text::sentence(lang, run, it));
+    let change_texts =
+        changes.iter().filter(is_reported).map(|it| change_text::sentence(lang, run, it));
     let change_texts: Vec<String> = change_texts.flat_map(|it| sentences_of(&it)).collect();
     let untitled =
         |title: &str, sentences| Some(Caption { title: title.into(), has_title: false, sentences });
@@ -125,12 +126,18 @@ fn result(
         _ if press.before.at <= latest.at => {
             card.map(|it| Caption { sentences: [change_texts, it.sentences].concat(), ..it })
         }
-        Some([line, reply]) if change_texts.is_empty() => untitled(line, sentences_of(&shortened(reply))),
-        Some([line, reply]) => {
-            untitled(line, [sentences_of(&with_full_stop(&shortened(reply))), change_texts].concat())
+        Some([line, reply]) if change_texts.is_empty() => {
+            untitled(line, sentences_of(&shortened(reply)))
         }
-        None => match [change_texts, sentences_of(&longest_wait(lang, run, members).unwrap_or_default())]
-            .concat()
+        Some([line, reply]) => untitled(
+            line,
+            [sentences_of(&with_full_stop(&shortened(reply))), change_texts].concat(),
+        ),
+        None => match [
+            change_texts,
+            sentences_of(&longest_wait(lang, run, members).unwrap_or_default()),
+        ]
+        .concat()
         {
             change_texts if !change_texts.is_empty() => untitled("", change_texts),
             _ if is_changing(session, run, latest, press) => card,

@@ -69,9 +69,10 @@ impl StagePositions<'_> {
             Place::Host => None,
             Place::Container(ix) => self.stage.positions.iter().find(|(server, ..)| *server == ix),
         };
-        position.map_or((self.stage.client.at, self.stage.client.frame[2] / 2.0), |&(_, at, radius)| {
-            (at, radius)
-        })
+        position
+            .map_or((self.stage.client.at, self.stage.client.frame[2] / 2.0), |&(_, at, radius)| {
+                (at, radius)
+            })
     }
 }
 
@@ -105,8 +106,8 @@ fn packets(session: &Session, run: &Run, stage: &Stage, taken: &LabelLayout) -> 
                 if packet.glyph.is_important() { IMPORTANT_FADE_OUT_US } else { FADE_OUT_US };
             // Connection attempts to a dead node come ten a second. They are drawn in flight, but leave no trail unless
             // they were lost on the way.
-            let is_visible =
-                (packet.is_dropped || packet.glyph != Glyph::Handshake) && wall < arrived + fade_out_us;
+            let is_visible = (packet.is_dropped || packet.glyph != Glyph::Handshake)
+                && wall < arrived + fade_out_us;
             (info.ended_at() <= now && is_visible).then_some(packet)
         },
     );
@@ -150,7 +151,11 @@ fn add_packet_menu(lang: Lang, flight: &mut Flight, (width, height): (f64, f64))
     flight.menu_at = (beside(flight.at.x, MENU.0, width), beside(flight.at.y, MENU.1, height));
 }
 
-fn visible_packet(positions: &StagePositions<'_>, info: &PacketInfo, now: Time) -> Option<VisiblePacket> {
+fn visible_packet(
+    positions: &StagePositions<'_>,
+    info: &PacketInfo,
+    now: Time,
+) -> Option<VisiblePacket> {
     let (from, to) = (positions.at(info.from), positions.at(info.to));
     // Nothing is drawn for a packet from a node to itself, between clients, or with a hidden end.
     if from.0 == to.0 || positions.is_hidden(info.from) || positions.is_hidden(info.to) {

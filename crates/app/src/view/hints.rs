@@ -175,7 +175,8 @@ fn removed_node(lang: Lang, run: &Run) -> Option<Rich> {
     }
     let has_forgotten = |ix| {
         let node_data = until(run.index().of(ix), run.log().len()).iter().rev();
-        node_data.map(|index| &run.log()[*index])
+        node_data
+            .map(|index| &run.log()[*index])
             .take_while(|entry| since <= entry.at)
             .any(|entry| matches!(entry.server_event(), Some(ServerEvent::Forgotten { .. })))
     };

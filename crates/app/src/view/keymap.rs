@@ -144,7 +144,8 @@ fn view(session: &Session, key: &str) -> Option<Message> {
         .active
         .as_ref()
         .is_some_and(|at| matches!(at.phase, lessons::PartPhase::Predicting { .. }));
-    (session.screen().has_views && !is_predicting).then_some(Message::Navigate(Navigation::View(*view)))
+    (session.screen().has_views && !is_predicting)
+        .then_some(Message::Navigate(Navigation::View(*view)))
 }
 
 /// While the steps of cluster creation are shown, the playback keys move through them.

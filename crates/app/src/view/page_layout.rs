@@ -11,7 +11,8 @@ pub(crate) fn draw(session: &Session) -> Outline {
     let is_user_lab =
         session.labs.get(session.labs.open().lab).is_some_and(|lab| lab.built_in_name.is_empty());
     // Slotlab generates the files of a pasted cluster, so they get no warning.
-    let is_user_lab = is_user_lab && session.editor.parsed().spec.as_ref().is_none_or(Spec::is_fresh);
+    let is_user_lab =
+        is_user_lab && session.editor.parsed().spec.as_ref().is_none_or(Spec::is_fresh);
     let mut diagnostics = session.editor.parsed().diagnostics.iter();
     Outline {
         has_file_warnings: is_user_lab

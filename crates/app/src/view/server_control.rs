@@ -12,7 +12,8 @@ pub(crate) fn draw(session: &Session) -> Vec<Button> {
     if is_building && !session.tools.builder.steps().is_some_and(CreateSteps::is_of_lab) {
         return choices(Some(session.tools.builder.layout().server));
     }
-    let profiles = session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
+    let profiles =
+        session.run.as_ref().map(|run| run.world().spec().profiles()).unwrap_or_default();
     let fixed_button =
         |id| Button { label: word(session.page.lang, id), is_on: true, ..Button::default() };
     let mut buttons = match profiles[..] {

@@ -40,9 +40,10 @@ pub(crate) fn of(session: &Session, story_index: usize) -> Option<StoryCard> {
     with_narrator(session, run, |narrator| {
         // After a seek back, keep the whole story's numbers, since they also serve to seek forward again.
         let (title, story) = match &progress {
-            StoryProgress::Chapter(story_so_far, chapter) => {
-                (narrator.chapter(story_so_far, chapter).title, run.stories().all().nth(story_index)?)
-            }
+            StoryProgress::Chapter(story_so_far, chapter) => (
+                narrator.chapter(story_so_far, chapter).title,
+                run.stories().all().nth(story_index)?,
+            ),
             StoryProgress::Ended(story_so_far) => (narrator.title(story_so_far), story_so_far),
         };
         // After a seek back, count ongoing durations up to the end of the simulated time, like the other numbers.
@@ -189,7 +190,8 @@ fn key_in(run: &Run, story: &Story) -> Option<String> {
 fn keys_in(keys: Vec<(String, u16)>, story: &Story) -> impl Iterator<Item = String> {
     let is_story_slot = |slot: u16| {
         let slot = Slot::new(slot);
-        let contains_slot = |(first, last): &(Slot, Slot)| slot.is_some_and(|s| *first <= s && s <= *last);
+        let contains_slot =
+            |(first, last): &(Slot, Slot)| slot.is_some_and(|s| *first <= s && s <= *last);
         story.slots.iter().any(contains_slot)
     };
     keys.into_iter().filter(move |(_, slot)| is_story_slot(*slot)).map(|(key, _)| key)

@@ -46,7 +46,8 @@ pub fn draw(session: &Session) -> TopBar {
 pub(crate) fn count_keys(top_bar: &mut TopBar, data: &DataView, page: &Page) {
     let has_count = !data.status.is_empty() && top_bar.tone != "pill idle";
     if page.window_size.0 < WIDE_HEADER.0 || page.window_size.1 < WIDE_HEADER.1 {
-        let has_nodes_down = top_bar.tone == "pill weak" && data.totals.served == data.totals.total();
+        let has_nodes_down =
+            top_bar.tone == "pill weak" && data.totals.served == data.totals.total();
         if !has_nodes_down {
             top_bar.detail =
                 if has_count { short_count(page.lang, data.totals) } else { String::new() };

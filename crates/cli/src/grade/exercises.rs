@@ -50,7 +50,9 @@ pub(super) fn find(
         }],
     };
     let lesson = |handout| match handout {
-        Handout::File(text) => parse_exercise(&text).map_err(|error| format!("{shown_name}: {error}")),
+        Handout::File(text) => {
+            parse_exercise(&text).map_err(|error| format!("{shown_name}: {error}"))
+        }
         Handout::BuiltIn(name) => {
             library.assignable(lang).find(|it| it.key() == name).cloned().ok_or_else(|| {
                 let mut names: Vec<&str> = library.exercises(lang).map(Lesson::key).collect();

@@ -137,7 +137,9 @@ impl<'a> Findings<'a> {
         let name = command.first_line();
         let skipped = command.skip_reason.map(|it| format!(". {}", word(Lang::En, it)));
         let is_unknown = reply.comparison.is_unchecked && !reply.hangs;
-        if let Some(reason) = skipped.or_else(|| is_unknown.then(|| " depends on your machine".into())) {
+        if let Some(reason) =
+            skipped.or_else(|| is_unknown.then(|| " depends on your machine".into()))
+        {
             self.warnings.push((command.line, format!("not checked: `{name}`{reason}")));
             self.unchecked += 1;
             return None;

@@ -48,7 +48,8 @@ impl Cluster {
         let pairs: Vec<(String, String)> = address.into_iter().collect();
         let article = Article::read(&pairs).expect("the address has `embed`");
         let page = article.apply_to_page(Page::default());
-        let browser_state = BrowserState { article: Some(article), link, ..BrowserState::default() };
+        let browser_state =
+            BrowserState { article: Some(article), link, ..BrowserState::default() };
         let mut session = Session::start(&browser_state, page);
         let error = slotlab_app::view::notice(&session);
         session.update(Message::Navigate(Navigation::Start(pairs, NarrationPace::stored(None))));

@@ -164,10 +164,12 @@ pub(super) fn warnings(command: &Command, reply: &BlockReply) -> Vec<(usize, Str
         messages.push(format!("`{name}` has not ended, and keeps running"));
     }
     if let count @ 1.. = reply.comparison.omitted_lines {
-        messages.push(format!("the block leaves out {count} of the lines of `{name}` without `...`"));
+        messages
+            .push(format!("the block leaves out {count} of the lines of `{name}` without `...`"));
     }
     let discarded = reply.comparison.discarded_errors.iter().take(MAX_ERRORS);
-    messages.extend(discarded.map(|it| format!("`{name}` has an error that it does not print: {it}")));
+    messages
+        .extend(discarded.map(|it| format!("`{name}` has an error that it does not print: {it}")));
     let unchecked = reply.comparison.edits.iter().filter_map(|edit| {
         let Edit::Unchecked(at) = *edit else { return None };
         let text = command.output[at].trim();

@@ -142,7 +142,8 @@ fn write_all(
         let image_attribute = |name: &str| {
             element.image.as_ref().and_then(|it| it.get(name)).filter(|it| !it.trim().is_empty())
         };
-        let source = image_attribute("src").cloned().unwrap_or_else(|| site.new_image(&used_sources));
+        let source =
+            image_attribute("src").cloned().unwrap_or_else(|| site.new_image(&used_sources));
         let file = site.image_path(&source).map_err(problem)?;
         let old = read(&file);
         let is_foreign = file.is_file() && !HEADER.is_match(&old)
@@ -168,13 +169,17 @@ fn write_all(
         let is_outdated = |it: &String| {
             old_description.iter().any(|old| is_same(it, old)) && !is_same(it, &new.description)
         };
-        if old_description.is_none() && image_attribute("alt").is_some_and(|it| !is_same(it, &new.description)) {
+        if old_description.is_none()
+            && image_attribute("alt").is_some_and(|it| !is_same(it, &new.description))
+        {
             report += &format!(
                 "{location}: warning: the alternative text was kept; check that it is true\n"
             );
         }
         if image_attribute("src").is_none() || image_attribute("alt").is_none_or(is_outdated) {
-            let alt = image_attribute("alt").filter(|_| image_attribute("src").is_none()).unwrap_or(&new.description);
+            let alt = image_attribute("alt")
+                .filter(|_| image_attribute("src").is_none())
+                .unwrap_or(&new.description);
             images.push((element, slotlab_app::view::embed_snippets::still_image(&source, alt)));
         }
         report += &format!("{location}: {}\n", file.display());

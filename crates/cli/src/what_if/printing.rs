@@ -53,8 +53,11 @@ pub(super) fn print_result(
     let height = |text: &str| terminal::wrapped(text).lines().count();
     let mut notes = options.notes.take();
     notes.retain(|note| options.verbose || note.severity < Severity::Hint);
-    let reserved =
-        if notes.is_empty() { 0 } else { height(&format!("slotlab: {}", omitted_text(notes.len()))) };
+    let reserved = if notes.is_empty() {
+        0
+    } else {
+        height(&format!("slotlab: {}", omitted_text(notes.len())))
+    };
     let result_text = render(lines_left().saturating_sub(reserved));
     match kind {
         ResultKind::InputErrors => terminal::print_to_stderr(&result_text),

@@ -34,7 +34,10 @@ impl Simulation {
         for (&port, &target) in &targets {
             if self.ports.iter().all(|(known, _)| known.listen_address.port() != port) {
                 self.ports.push((
-                    PortMap { listen_address: SocketAddr::new(ip, port), simulated_address: target },
+                    PortMap {
+                        listen_address: SocketAddr::new(ip, port),
+                        simulated_address: target,
+                    },
                     false,
                 ));
             }

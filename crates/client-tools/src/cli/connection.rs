@@ -105,9 +105,7 @@ impl CliConnection {
             return Ok(false);
         }
         self.is_open = true;
-        Ok(self.log_in(log, options)?
-            && self.select(log)?
-            && self.switch_protocol(log, options)?)
+        Ok(self.log_in(log, options)? && self.select(log)? && self.switch_protocol(log, options)?)
     }
 
     fn log_in(&mut self, log: &mut ReplayLog, options: &Options) -> Flow<bool> {

@@ -10,7 +10,8 @@ use slotlab_common::primitives::resp::Protocol;
 
 /// A reply as it arrives over this protocol: RESP2 has no maps, sets, doubles and pushes.
 pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {
-    let convert_all = |items: Vec<Reply>| items.into_iter().map(|i| as_received(i, protocol)).collect();
+    let convert_all =
+        |items: Vec<Reply>| items.into_iter().map(|i| as_received(i, protocol)).collect();
     let resp3 = protocol == Protocol::Resp3;
     match reply {
         Reply::ByProtocol(forms) => {
@@ -24,10 +25,12 @@ pub fn as_received(reply: Reply, protocol: Protocol) -> Reply {
         }
         Reply::Set(items) if resp3 => Reply::Set(convert_all(items)),
         Reply::Push(items) if resp3 => Reply::Push(convert_all(items)),
-        Reply::Map(pairs) => {
-            Reply::Array(convert_all(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect()))
+        Reply::Map(pairs) => Reply::Array(convert_all(
+            pairs.into_iter().flat_map(|(key, value)| [key, value]).collect(),
+        )),
+        Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => {
+            Reply::Array(convert_all(items))
         }
-        Reply::Array(items) | Reply::Set(items) | Reply::Push(items) => Reply::Array(convert_all(items)),
         Reply::Verbatim(text) | Reply::Double(text) if !resp3 => Reply::Bulk(text),
         Reply::NilArray => Reply::Nil,
         Reply::Simple(_)

@@ -246,10 +246,7 @@ fn check_preference(log: &mut ReplayLog, words: &[Vec<u8>]) {
     let is_set = words[0].eq_ignore_ascii_case(b":set") && words.len() >= 2;
     match words.get(1).filter(|_| is_set).map(|word| word.to_ascii_lowercase()) {
         None => {
-            log.print_stdout(format!(
-                "unknown redis-cli internal command '{}'\n",
-                text(&words[0])
-            ));
+            log.print_stdout(format!("unknown redis-cli internal command '{}'\n", text(&words[0])));
         }
         Some(name) if name == b"hints" || name == b"nohints" => {}
         Some(_) => {

@@ -294,13 +294,7 @@ impl LoadedConfig {
         (self.lines, self.depth) = (outer_lines, depth);
     }
 
-    fn refuse(
-        &mut self,
-        line: &str,
-        reason: &str,
-        at: &FilePlace,
-        diagnostics: &mut Diagnostics,
-    ) {
+    fn refuse(&mut self, line: &str, reason: &str, at: &FilePlace, diagnostics: &mut Diagnostics) {
         let text = super::env::shorten(reason);
         diagnostics.add(
             at,

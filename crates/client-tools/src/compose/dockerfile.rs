@@ -73,7 +73,8 @@ pub(super) fn build(
         }
     }
     let wanted = build.target.as_deref();
-    let target_stage = wanted.and_then(|name| builder.stages.iter().position(|(stage, _)| stage == name));
+    let target_stage =
+        wanted.and_then(|name| builder.stages.iter().position(|(stage, _)| stage == name));
     let last = target_stage.or(builder.stages.len().checked_sub(1));
     let image = last.map(|at| builder.stages.swap_remove(at).1).unwrap_or_default();
     ImageContents {
@@ -130,8 +131,11 @@ fn instructions(text: &str) -> Vec<(u32, String, String)> {
                 if next.starts_with('#') { format!("{start}\\") } else { format!("{start}{next}") };
         }
         let delimiter = whole.split_once("<<").map(|(_, delimiter)| {
-            let delimiter: String =
-                delimiter.trim_start_matches('-').chars().take_while(|c| !c.is_whitespace()).collect();
+            let delimiter: String = delimiter
+                .trim_start_matches('-')
+                .chars()
+                .take_while(|c| !c.is_whitespace())
+                .collect();
             delimiter.trim_matches(['"', '\'']).to_owned()
         });
         if let Some(delimiter) = delimiter.filter(|delimiter| !delimiter.is_empty()) {
@@ -253,7 +257,8 @@ impl Builder<'_> {
         words.retain(|word| !word.starts_with("--"));
         let Some(to) = words.pop() else { return };
         let Some((_, stage)) = self.stages.last() else { return };
-        let (ends_like_folder, has_many_sources) = (to.ends_with('/') || to == ".", 1 < words.len());
+        let (ends_like_folder, has_many_sources) =
+            (to.ends_with('/') || to == ".", 1 < words.len());
         let to = absolute_path(&stage.folder, &to);
         let below = format!("{to}/");
         let folder = ends_like_folder

@@ -85,7 +85,10 @@ fn version(tag: &str) -> Option<&str> {
 pub fn is_compatibility_simulated(one: (&str, Profile), other: (&str, Profile)) -> bool {
     let can_read = |reader: &str, writer: &str| {
         let (reader_rdb, writer_rdb) = (rdb_version(reader)?, rdb_version(writer)?);
-        Some(writer_rdb == reader_rdb || writer_rdb <= if reader_rdb == VALKEY_9_RDB { VALKEY_8_RDB } else { reader_rdb })
+        Some(
+            writer_rdb == reader_rdb
+                || writer_rdb <= if reader_rdb == VALKEY_9_RDB { VALKEY_8_RDB } else { reader_rdb },
+        )
     };
     [(one, other), (other, one)].into_iter().all(|(reader, writer)| {
         let real = can_read(reader.0, writer.0);

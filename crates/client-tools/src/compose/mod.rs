@@ -235,8 +235,11 @@ fn readable(files: &Files, compose_files: &[String], diagnostics: &mut Diagnosti
         }
         readable.insert(path, if MAX_FILE_BYTES < text.len() { "" } else { text });
     }
-    let used =
-        if unreadable.is_empty() { Default::default() } else { mentioned(&readable, &compose_files.join(" ")) };
+    let used = if unreadable.is_empty() {
+        Default::default()
+    } else {
+        mentioned(&readable, &compose_files.join(" "))
+    };
     for (path, line) in unreadable.into_iter().filter(|(path, _)| used.contains(path)) {
         let sizes = [
             ("bytes", files.get(path).map_or(0, str::len).to_string()),

@@ -228,7 +228,8 @@ impl Builder<'_> {
             _ if self.expects_key() => YamlKind::Scalar(text.into()),
             _ => YamlKind::Scalar((self.interpolate)(text, &at, self.diagnostics).into()),
         };
-        let style = if is_plain && !text.contains('$') { YamlStyle::Plain } else { YamlStyle::Normal };
+        let style =
+            if is_plain && !text.contains('$') { YamlStyle::Plain } else { YamlStyle::Normal };
         YamlValue { at, kind, style }
     }
 

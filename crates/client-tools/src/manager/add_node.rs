@@ -110,9 +110,7 @@ fn copy_functions(io: &mut ManagerIo, entry: &ManagedNode, node: &ManagedNode) -
             return Ok(());
         }
     };
-    io.info(format!(
-        ">>> Send FUNCTION LIST to {address} to verify there is no functions in it\n"
-    ));
+    io.info(format!(">>> Send FUNCTION LIST to {address} to verify there is no functions in it\n"));
     let error = match io.call(node, "FUNCTION LIST")? {
         Ok(Reply::Array(known)) if known.is_empty() => None,
         Ok(_) => Some(

@@ -23,8 +23,7 @@ const MEET_DELAY: Millis = Millis(1000);
 /// Errors are not reported: a master that refuses its slots (it had some already) shows only in the
 /// final check.
 pub fn configure(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<Vec<ManagedNode>> {
-    let nodes =
-        io.for_each_cached(nodes, |io, node| flush_node_config(io, node).map(Some))?;
+    let nodes = io.for_each_cached(nodes, |io, node| flush_node_config(io, node).map(Some))?;
     io.info(">>> Nodes configuration updated\n");
     io.info(">>> Assign a different config epoch to each node\n");
     for (node, epoch) in nodes.iter().zip(1..) {
@@ -107,8 +106,7 @@ pub fn meet(
     let CliAnswer::Resolved(Some(ip)) =
         io.replay_log.request(Request::Resolve { host: first.host.to_string() })?
     else {
-        io
-            .replay_log
+        io.replay_log
             .print_stderr(format!("Invalid IP address or hostname specified: {}\n", first.host));
         return io.exit(1);
     };

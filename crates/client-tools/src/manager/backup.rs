@@ -67,8 +67,7 @@ fn save_rdb(io: &mut ManagerIo, node: &ManagedNode, folder: &str) -> Flow<()> {
             return io.exit(1);
         }
     };
-    io
-        .replay_log
+    io.replay_log
         .print_stderr(format!("SYNC sent to master, writing {} bytes to '{path}'\n", bytes.len()));
     if let CliAnswer::NotWritten(why) =
         io.replay_log.request(Request::WriteFile { path: path.clone(), bytes })?

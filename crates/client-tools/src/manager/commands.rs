@@ -81,8 +81,7 @@ fn run_command(io: &mut ManagerIo) -> Flow<i32> {
         Arity::AtLeast(words) => count >= words,
     };
     if !fits {
-        io
-            .replay_log
+        io.replay_log
             .print_stderr("[ERR] Wrong number of arguments for specified --cluster sub command\n");
         return Ok(1);
     }
@@ -90,8 +89,7 @@ fn run_command(io: &mut ManagerIo) -> Flow<i32> {
 }
 
 fn help(io: &mut ManagerIo) -> Flow<i32> {
-    let text: String =
-        HELP.split_inclusive('\n').map(|line| io.replay_log.reword(line)).collect();
+    let text: String = HELP.split_inclusive('\n').map(|line| io.replay_log.reword(line)).collect();
     io.plain(text);
     Ok(1)
 }

@@ -31,9 +31,7 @@ pub fn command(io: &mut ManagerIo) -> Flow<i32> {
     };
     if node.slot_count != 0 {
         let address = node.address();
-        io.error(format!(
-            "[ERR] Node {address} is not empty! Reshard data away and try again.\n"
-        ));
+        io.error(format!("[ERR] Node {address} is not empty! Reshard data away and try again.\n"));
         return Ok(1);
     }
     let done = outcome(forget(io, &cluster, (removed_ix, &node), id))?;
@@ -44,11 +42,7 @@ pub fn command(io: &mut ManagerIo) -> Flow<i32> {
 }
 
 /// Builds an unreachable node from its line in the entry node's `CLUSTER NODES`.
-fn as_listed(
-    io: &mut ManagerIo,
-    cluster: &ManagedCluster,
-    id: &str,
-) -> Flow<Option<ManagedNode>> {
+fn as_listed(io: &mut ManagerIo, cluster: &ManagedCluster, id: &str) -> Flow<Option<ManagedNode>> {
     let listing = io.call_for_text(&cluster.nodes[0], "CLUSTER NODES")?.unwrap_or_default();
     let line = listing
         .lines()

@@ -83,8 +83,7 @@ pub fn fix(io: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<bool> {
 /// The uncovered slots and the masters with keys in them; `None` if a node failed to answer.
 fn find(io: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>> {
     let slots: Arc<[Slot]> = io.run_cached(|_| Ok(cluster.uncovered().into()))?;
-    let found = io
-        .for_each_cached(&slots, |io, slot| outcome(find_holders(io, cluster, *slot)))?;
+    let found = io.for_each_cached(&slots, |io, slot| outcome(find_holders(io, cluster, *slot)))?;
     if found.len() < slots.len() {
         return Ok(None);
     }
@@ -94,11 +93,7 @@ fn find(io: &mut ManagerIo, cluster: &ManagedCluster) -> Flow<Option<Uncovered>>
 }
 
 /// The masters with keys of the slot.
-fn find_holders(
-    io: &mut ManagerIo,
-    cluster: &ManagedCluster,
-    slot: Slot,
-) -> Attempt<Arc<[usize]>> {
+fn find_holders(io: &mut ManagerIo, cluster: &ManagedCluster, slot: Slot) -> Attempt<Arc<[usize]>> {
     let mut holders = Vec::new();
     for at in cluster.masters() {
         let command = format!("CLUSTER GETKEYSINSLOT {slot} 1");

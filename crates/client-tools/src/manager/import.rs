@@ -23,9 +23,7 @@ pub fn command(io: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = io.entry_address(job.cluster_args())?;
     let options = &job.options.cluster_options;
     let (from_host, from_port) = source_address(io, options)?;
-    io.info(format!(
-        ">>> Importing data from {from_host}:{from_port} to cluster {host}:{port}\n"
-    ));
+    io.info(format!(">>> Importing data from {from_host}:{from_port} to cluster {host}:{port}\n"));
     let cluster = load_cluster(io, &host, port)?;
     if !check(io, &cluster, NodeListing::Show)?.is_healthy {
         return Ok(1);
@@ -34,8 +32,7 @@ pub fn command(io: &mut ManagerIo) -> Flow<i32> {
     let request = Request::Connect { link: source.link, host: from_host, port: from_port };
     if let CliAnswer::NotConnected(why) = io.replay_log.request(request)? {
         io.replay_log.print_stderr(
-            io
-                .replay_log
+            io.replay_log
                 .reword(&format!("Could not connect to Redis at {}: {why}.\n", source.address)),
         );
         return Ok(1);
@@ -46,8 +43,7 @@ pub fn command(io: &mut ManagerIo) -> Flow<i32> {
 
 fn source_address(io: &mut ManagerIo, options: &ClusterOptions) -> Flow<(String, i32)> {
     let Some(from) = &options.from else {
-        io
-            .replay_log
+        io.replay_log
             .print_stderr("[ERR] Option '--cluster-from' is required for subcommand 'import'.\n");
         return io.exit(1);
     };
@@ -99,8 +95,7 @@ fn import(io: &mut ManagerIo, cluster: &ManagedCluster, source: &Source) -> Atte
     }
     let mut cursor = 0;
     loop {
-        let next =
-            io.run_cached(|io| outcome(import_some(io, cluster, source, cursor)))?;
+        let next = io.run_cached(|io| outcome(import_some(io, cluster, source, cursor)))?;
         cursor = next.ok_or(Halt::Failed)?;
         if cursor == 0 {
             return Ok(());
@@ -116,8 +111,7 @@ fn log_in(io: &mut ManagerIo, source: &Source) -> Attempt<()> {
     let login = Argv::new(words.map(|word| word.as_bytes().to_vec()));
     match io.replay_log.call(source.link, login)? {
         Some(Reply::Error(error)) => {
-            io
-                .replay_log
+            io.replay_log
                 .print_stderr(format!("AUTH failed: {}\n", String::from_utf8_lossy(&error)));
             Err(Halt::Failed)
         }
@@ -140,8 +134,8 @@ fn import_some(
     let Reply::Array(found) = source.call_or_fail(io, scan.as_str())? else { return Ok(0) };
     let [Reply::Bulk(next), keys] = &found[..] else { return Ok(0) };
     let keys = texts(keys);
-    let done = io
-        .for_each_cached(&keys, |io, key| outcome(import_key(io, cluster, source, key)))?;
+    let done =
+        io.for_each_cached(&keys, |io, key| outcome(import_key(io, cluster, source, key)))?;
     if done.len() < keys.len() {
         return Err(Halt::Failed);
     }

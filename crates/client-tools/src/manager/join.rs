@@ -51,8 +51,7 @@ pub fn agree(io: &mut ManagerIo, nodes: &[ManagedNode]) -> Flow<bool> {
             return Ok(false);
         };
         for node in others {
-            let same =
-                io.run_cached(|io| Ok(ask_signature(io, node)?.as_ref() == Some(&expected)));
+            let same = io.run_cached(|io| Ok(ask_signature(io, node)?.as_ref() == Some(&expected)));
             if !same? {
                 return Ok(false);
             }

@@ -27,7 +27,11 @@ pub fn parse_address(text: &str) -> Option<(&str, i32)> {
 
 /// Connects to a node that will join a cluster, and checks that it is in cluster mode and empty. `refusal_reason` is an
 /// additional error to print if the connection fails.
-pub fn load_new_node(io: &mut ManagerIo, node: ManagedNode, refusal_reason: &str) -> Flow<ManagedNode> {
+pub fn load_new_node(
+    io: &mut ManagerIo,
+    node: ManagedNode,
+    refusal_reason: &str,
+) -> Flow<ManagedNode> {
     io.run_cached(|io| {
         let mut node = node;
         if !io.connect(&node)? {

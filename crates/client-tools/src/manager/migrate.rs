@@ -144,10 +144,7 @@ impl Migrate<'_> {
             return Ok(());
         }
         let (slot, target) = (self.slot, self.target);
-        io.warn(format!(
-            "*** Slot was not served, setting owner to node {}.\n",
-            target.address()
-        ));
+        io.warn(format!("*** Slot was not served, setting owner to node {}.\n", target.address()));
         let command = format!("CLUSTER SETSLOT {slot} node {}", target.id);
         if let Err(failure) = io.call(self.source, command.as_str())? {
             io.report(self.source, failure);
@@ -187,7 +184,9 @@ impl Migrate<'_> {
                 let digests = texts(&on_source).into_iter().zip(texts(&on_target));
                 let differ = |(on_source, on_target): &(Bytes, Bytes)| {
                     on_source != on_target
-                        && ![on_source, on_target].iter().any(|digest| **digest == MISSING_KEY_DIGEST)
+                        && ![on_source, on_target]
+                            .iter()
+                            .any(|digest| **digest == MISSING_KEY_DIGEST)
                 };
                 let keys = digests.zip(self.keys).filter(|(digests, _)| differ(digests));
                 Ok(Some(keys.map(|(_, key)| key.clone()).collect()))

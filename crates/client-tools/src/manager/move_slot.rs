@@ -102,7 +102,9 @@ fn announce_owner(
         Err(Some(error)) if is_ignored(&error) => {}
         Err(failure) => return Ok(Err(failure)),
     }
-    for other in cluster.masters().filter(|node| ![slot_move.source, slot_move.target].contains(node)) {
+    for other in
+        cluster.masters().filter(|node| ![slot_move.source, slot_move.target].contains(node))
+    {
         let result = set_slot(io, &cluster.nodes[other], slot_move.slot, "node", target, style)?;
         if let Err(failure) = result {
             return Ok(Err(failure));

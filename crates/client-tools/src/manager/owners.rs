@@ -20,8 +20,7 @@ pub fn search(
 ) -> Flow<()> {
     io.info(">>> Check for multiple slot owners...\n");
     let slots: Vec<Slot> = Slot::all().collect();
-    let found =
-        io.for_each_cached(&slots, |io, slot| search_slot(io, cluster, *slot, fix))?;
+    let found = io.for_each_cached(&slots, |io, slot| search_slot(io, cluster, *slot, fix))?;
     let mut unsettled = slots.len() - found.len();
     for found in found.iter().filter(|found| **found != OwnerCount::Single) {
         findings.is_healthy = *found == OwnerCount::Repaired;

@@ -44,8 +44,7 @@ fn count_masters(io: &mut ManagerIo, nodes: usize, replicas: i64) -> Flow<usize>
     let Some(masters) = (nodes as i64).checked_div(replicas + 1) else {
         return io.exit(SIGFPE);
     };
-    if (1..MIN_MASTERS).contains(&masters) && io.replay_log.profile().rules().cli_small_clusters
-    {
+    if (1..MIN_MASTERS).contains(&masters) && io.replay_log.profile().rules().cli_small_clusters {
         io.plain(format!("Requested to create a cluster with {masters} primaries and {replicas} replicas per primary.\n"));
         let question = "Valkey cluster requires at least 3 primary nodes for automatic failover. Are you sure?";
         if !io.job.skips_prompts && !super::prompt::confirm(io, question)? {
@@ -85,12 +84,9 @@ fn optimise(io: &mut ManagerIo, nodes: &mut [ManagedNode], hosts: &[&str]) {
         placement = Placement::new(hosts, &ids, &pinned);
         placement.score()
     } else {
-        let best = affinity::optimise(
-            &mut placement,
-            io.replay_log.pins.swap_seed(io.replay_log.now()),
-        );
-        let shown =
-            io.replay_log.pins.follow_transcript(&ids, Vec::from_iter(placement.masters()));
+        let best =
+            affinity::optimise(&mut placement, io.replay_log.pins.swap_seed(io.replay_log.now()));
+        let shown = io.replay_log.pins.follow_transcript(&ids, Vec::from_iter(placement.masters()));
         let shown = Placement::new(hosts, &ids, &shown);
         // Use the transcript's placement only if it scores no worse than the search's result.
         if shown.score() <= best {

@@ -27,7 +27,8 @@ impl Process {
     pub fn of_version(profile: Profile, argv: &[String], env: CliEnv) -> Process {
         let is_atomic =
             |word: &String| word == super::atomic::OPTION && profile.rules().cli_atomic_migration;
-        let other_args: Vec<String> = argv.iter().filter(|word| !is_atomic(word)).cloned().collect();
+        let other_args: Vec<String> =
+            argv.iter().filter(|word| !is_atomic(word)).cloned().collect();
         let mut process = match parse(&other_args) {
             Ok(mut options) if options.cluster.is_some() => {
                 options.cluster_options.use_atomic_slot_migration = other_args.len() != argv.len();

@@ -17,8 +17,7 @@ pub fn command(io: &mut ManagerIo) -> Flow<i32> {
     let (host, port) = io.entry_address(&args[..1])?;
     let timeout = atoi(&args[1]);
     if timeout < MIN_TIMEOUT_MS {
-        io
-            .replay_log
+        io.replay_log
             .print_stderr("Setting a node timeout of less than 100 milliseconds is a bad idea.\n");
         return Ok(1);
     }

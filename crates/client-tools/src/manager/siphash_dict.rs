@@ -142,7 +142,8 @@ impl Dict {
             let head = table.bucket(hash).and_then(|bucket| table.heads[bucket]);
             self.chain(head).any(|entry| entry.key == key)
         };
-        in_table(&self.table) || self.rehash.as_ref().is_some_and(|ongoing| in_table(&ongoing.table))
+        in_table(&self.table)
+            || self.rehash.as_ref().is_some_and(|ongoing| in_table(&ongoing.table))
     }
     fn expand_if_needed(&mut self) {
         if self.rehash.is_some() {

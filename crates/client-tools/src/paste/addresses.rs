@@ -28,7 +28,8 @@ fn lines(pasted: &mut ParsedPaste) -> impl Iterator<Item = &mut NodeLine> {
 
 /// A node's own line may have no address or an old one, and `--cluster check` repeats the one that was typed.
 fn prefer_addresses_from_peers(pasted: &mut ParsedPaste) {
-    let is_self_reported = |node: &NodeLine| node.flags.has(Flags::MYSELF) || is_local(&node.address.ip);
+    let is_self_reported =
+        |node: &NodeLine| node.flags.has(Flags::MYSELF) || is_local(&node.address.ip);
     let peer_ips = lines(pasted).filter(|node| node.connected && !is_self_reported(node));
     let peer_ips: BTreeMap<NodeId, String> =
         peer_ips.map(|it| (it.id, it.address.ip.clone())).gather();
@@ -56,7 +57,8 @@ fn separate_unjoined(pasted: &mut ParsedPaste) {
 fn follow_moved(listing: &Listing, pasted: &mut ParsedPaste) -> Vec<NodeId> {
     let mut is_flagged_by_all: BTreeMap<NodeId, bool> = BTreeMap::new();
     for node in lines(pasted).filter(|node| !node.flags.has(Flags::MYSELF)) {
-        *is_flagged_by_all.entry(node.id).or_insert(true) &= node.flags.has(Flags::FAIL.with(Flags::PFAIL));
+        *is_flagged_by_all.entry(node.id).or_insert(true) &=
+            node.flags.has(Flags::FAIL.with(Flags::PFAIL));
     }
     let is_ip = |host: &str| host.parse::<Ipv4Addr>().is_ok() && !is_local(host);
     let mut moved = Vec::new();

@@ -89,7 +89,8 @@ pub(super) fn closest<'a, 'b>(
     replies: &[&'a AttributedReply<'b>],
     member: usize,
 ) -> Vec<&'a AttributedReply<'b>> {
-    let possible_replies = || replies.iter().copied().filter(|it| it.members.binary_search(&member).is_ok());
+    let possible_replies =
+        || replies.iter().copied().filter(|it| it.members.binary_search(&member).is_ok());
     let fewest = possible_replies().map(|it| it.members.len()).min();
     possible_replies().filter(|it| Some(it.members.len()) == fewest).collect()
 }

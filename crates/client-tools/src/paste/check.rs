@@ -66,7 +66,9 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
                 None => break,
             }
             last_node_ix = Some(node_ix);
-        } else if let Some(node) = last_node_ix.and_then(|node_ix| view.topology.nodes.get_mut(node_ix)) {
+        } else if let Some(node) =
+            last_node_ix.and_then(|node_ix| view.topology.nodes.get_mut(node_ix))
+        {
             used_lines.extend(detail(node, &words[at..], &ids).and(Some(words[at].line)));
         }
     }
@@ -78,7 +80,8 @@ pub(super) fn read(text: &str, notes: &mut Vec<PasteNote>) -> Vec<PastedView> {
         let is_progress = line.trim() == ".";
         !has_entry && (is_progress || OTHER_LINES.iter().any(|part| line.contains(part)))
     };
-    notes.extend(note::skipped(text, |number, line| used_lines.contains(&number) || is_known(line)));
+    notes
+        .extend(note::skipped(text, |number, line| used_lines.contains(&number) || is_known(line)));
     notes.extend(note::about_lines(note::BROKEN, truncated_lines(&words, ids.note().is_none())));
     notes.extend(ids.note());
     open_slots(&words, &mut view, notes);

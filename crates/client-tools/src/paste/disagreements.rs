@@ -44,12 +44,18 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
     let mut notes = Vec::new();
     let all: BTreeSet<NodeId> = nodes_by_view.iter().flat_map(|view| view.keys().copied()).gather();
     for id in all {
-        let mut compare = |message_id: &'static str, value_of: &dyn Fn(&NodeLine) -> Option<String>| {
-            let values = nodes_by_view.iter().map(|view| view.get(&id).and_then(|node| value_of(node)));
-            if let Some(sides) = group_by_value(&reporters, values) {
-                notes.push(PasteNote::new(0, message_id, [("node", name(&id)), ("sides", sides)]));
-            }
-        };
+        let mut compare =
+            |message_id: &'static str, value_of: &dyn Fn(&NodeLine) -> Option<String>| {
+                let values =
+                    nodes_by_view.iter().map(|view| view.get(&id).and_then(|node| value_of(node)));
+                if let Some(sides) = group_by_value(&reporters, values) {
+                    notes.push(PasteNote::new(
+                        0,
+                        message_id,
+                        [("node", name(&id)), ("sides", sides)],
+                    ));
+                }
+            };
         compare("conflict-role", &|node| {
             let master = node.master.map(|master| format!("slave {}", name(&master)));
             let role = if node.flags.has(Flags::REPLICA) { "slave" } else { "master" };
@@ -64,7 +70,8 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
         compare("conflict-epoch", &|node| {
             node.master.is_none().then(|| node.config_epoch.to_string())
         });
-        let unaware = nodes_by_view.iter().zip(&reporters).filter(|(view, _)| !view.contains_key(&id));
+        let unaware =
+            nodes_by_view.iter().zip(&reporters).filter(|(view, _)| !view.contains_key(&id));
         let unaware: Vec<String> = unaware.map(|(_, reporter)| reporter.clone()).collect();
         if !unaware.is_empty() {
             let args = [("node", name(&id)), ("sides", list(unaware))];
@@ -92,7 +99,9 @@ fn group_by_value(
             None => groups.push((reported, vec![reporter.clone()])),
         }
     }
-    let side = |(reported, members): &(String, Vec<String>)| format!("{} → {reported}", list(members.clone()));
+    let side = |(reported, members): &(String, Vec<String>)| {
+        format!("{} → {reported}", list(members.clone()))
+    };
     (1 < groups.len()).then(|| groups.iter().map(side).collect::<Vec<_>>().join("; "))
 }
 
@@ -103,7 +112,8 @@ fn slots(
     name: &dyn Fn(&NodeId) -> String,
 ) -> Vec<PasteNote> {
     let owners: Vec<Vec<Option<NodeId>>> = views.iter().map(owners).collect();
-    let owners_at = |slot: usize| owners.iter().map(|view_owners| view_owners[slot]).collect::<Vec<_>>();
+    let owners_at =
+        |slot: usize| owners.iter().map(|view_owners| view_owners[slot]).collect::<Vec<_>>();
     let mut runs: Vec<(usize, usize, Vec<Option<NodeId>>)> = Vec::new();
     for slot in 0..usize::from(Slot::COUNT) {
         if owners.iter().all(|view_owners| view_owners[slot] == owners[0][slot]) {
@@ -120,8 +130,11 @@ fn slots(
         let owner_names = slot_owners.iter().map(|id| Some(id.as_ref().map_or("-".into(), name)));
         let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
         let count = (last - first + 1).to_string();
-        let args =
-            [("count", count), ("slots", slots), ("sides", group_by_value(reporters, owner_names)?)];
+        let args = [
+            ("count", count),
+            ("slots", slots),
+            ("sides", group_by_value(reporters, owner_names)?),
+        ];
         Some(PasteNote::new(0, "conflict-slots", args))
     };
     runs.into_iter().filter_map(note).collect()

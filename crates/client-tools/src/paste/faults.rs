@@ -138,7 +138,9 @@ fn record_pods(listing: &Listing, members: &mut [Member<'_>]) {
     let matched: Vec<&Pod> = members.iter().filter_map(|it| listing.pod_of(it.line)).collect();
     let sets: Vec<_> = matched.iter().map(|pod| stateful_set(pod)).collect();
     let others = listing.pods.iter().filter(|pod| {
-        pod.is_running && !matched.contains(pod) && (sets.is_empty() || sets.contains(&stateful_set(pod)))
+        pod.is_running
+            && !matched.contains(pod)
+            && (sets.is_empty() || sets.contains(&stateful_set(pod)))
     });
     let missing = members.iter_mut().filter(|it| it.is_down && listing.pod_of(it.line).is_none());
     for (member, pod) in missing.zip(others) {

@@ -318,7 +318,9 @@ fn services(
             "  {machine}:\n    image: {image}\n    command: sleep infinity\n{network}"
         );
         let network = format!("    network_mode: \"service:{machine}\"\n");
-        colocated.iter().for_each(|member| service(&mut text, member, image, &network, variables()));
+        colocated
+            .iter()
+            .for_each(|member| service(&mut text, member, image, &network, variables()));
     }
     text
 }
@@ -416,7 +418,8 @@ fn service(
         let _infallible = write!(command, " --cluster-announce-hostname {name}");
     }
     let profile = if *is_down { "    profiles: [down]\n" } else { "" };
-    let data_volume = conf.as_ref().map(|_| format!("      - ./{service}:/data\n")).unwrap_or_default();
+    let data_volume =
+        conf.as_ref().map(|_| format!("      - ./{service}:/data\n")).unwrap_or_default();
     let _infallible = write!(
         text,
         "  {service}:\n    image: {image}\n    command: {command}\n{profile}    volumes:\n      \

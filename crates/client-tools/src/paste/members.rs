@@ -92,7 +92,8 @@ pub(super) fn simulated_nodes<'a>(
             || !connected.contains(&node.id))
             && !reporters.contains(&node.id)
     };
-    let mut by_address: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> = BTreeMap::new();
+    let mut by_address: BTreeMap<(Option<std::net::Ipv4Addr>, &str, u16), &NodeLine> =
+        BTreeMap::new();
     let mut omitted = Vec::new();
     for node in known.into_values() {
         let address = &node.address;
@@ -103,7 +104,8 @@ pub(super) fn simulated_nodes<'a>(
         let occupant =
             by_address.entry((address.ip.parse().ok(), &address.ip, address.port)).or_insert(node);
         if occupant.id != node.id {
-            let is_newer = (!is_down(node), node.config_epoch) > (!is_down(occupant), occupant.config_epoch);
+            let is_newer =
+                (!is_down(node), node.config_epoch) > (!is_down(occupant), occupant.config_epoch);
             let displaced = if is_newer { std::mem::replace(occupant, node) } else { node };
             omitted.push(displaced.id);
         }
@@ -146,7 +148,8 @@ pub(super) fn members<'a>(
             }
             (MachineAddress::Loopback, None) => "redis".into(),
         };
-        let mut service = if are_ports_unique { format!("redis-{port}") } else { base_name.clone() };
+        let mut service =
+            if are_ports_unique { format!("redis-{port}") } else { base_name.clone() };
         if !used.insert(service.clone()) {
             service = format!("{base_name}-{port}");
             while !used.insert(service.clone()) {

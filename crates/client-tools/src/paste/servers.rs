@@ -40,7 +40,9 @@ pub(super) fn record_info(
     let replica_counts: Vec<u64> = members.iter().map(|it| replicas(it.line.id) as u64).collect();
     for AttributedReply { reply, members: possible } in replies {
         let count = reply.number("connected_slaves");
-        if let Some(count) = count.filter(|count| possible.iter().all(|at| *count < replica_counts[*at])) {
+        if let Some(count) =
+            count.filter(|count| possible.iter().all(|at| *count < replica_counts[*at]))
+        {
             gaps.add(Gap::NotSynced, &format!("connected_slaves:{count}"));
         }
         if full_memory(reply).is_some() {
@@ -110,7 +112,11 @@ fn silence_s(pasted: &ParsedPaste, id: NodeId) -> u64 {
     let pong =
         |node: &NodeLine| Some(node.pong_received).filter(|ms| PLAUSIBLE_UNIX_MS.contains(ms));
     let last_pong = lines().filter(|node| node.id == id).filter_map(pong).max();
-    lines().filter_map(pong).max().zip(last_pong).map_or(0, |(now, last_pong)| (now - last_pong) / 1000)
+    lines()
+        .filter_map(pong)
+        .max()
+        .zip(last_pong)
+        .map_or(0, |(now, last_pong)| (now - last_pong) / 1000)
 }
 
 /// Records which nodes answered, which have no address or a new one, and which cannot reach each other.

@@ -33,7 +33,8 @@ pub(super) fn assign(
         let is_left_out = ACL.contains(&name) || has_acl && name == MASTER_PASSWORD;
         for at in 0..members.len() {
             let own_replies = closest(&with_setting, at);
-            if name == NO_FAILOVER && has_flags && own_replies.iter().all(|it| 1 < it.members.len()) {
+            if name == NO_FAILOVER && has_flags && own_replies.iter().all(|it| 1 < it.members.len())
+            {
                 continue;
             }
             let is_suggested = replies
@@ -122,13 +123,18 @@ fn is_default(profile: Profile, name: &str, value: &str) -> bool {
 /// A password that is not shown is assumed to be the right one, so that no failure is made up.
 fn complete_passwords(members: &mut [Member<'_>], gaps: &mut Gaps) {
     let shown = |name| members.iter().find_map(|it| it.setting(name).filter(|it| !it.is_empty()));
-    let Some(fallback) = shown(PASSWORD).or(shown(MASTER_PASSWORD)).map(String::from) else { return };
+    let Some(fallback) = shown(PASSWORD).or(shown(MASTER_PASSWORD)).map(String::from) else {
+        return;
+    };
     for name in [PASSWORD, MASTER_PASSWORD] {
         for at in 0..members.len() {
             if members[at].setting(name).is_none() {
                 let master = members.iter().find(|it| Some(it.line.id) == members[at].line.master);
-                let value =
-                    master.unwrap_or(&members[at]).setting(PASSWORD).unwrap_or(&fallback).to_owned();
+                let value = master
+                    .unwrap_or(&members[at])
+                    .setting(PASSWORD)
+                    .unwrap_or(&fallback)
+                    .to_owned();
                 members[at].settings.push((name, value));
                 gaps.add(Gap::AssumedPassword, name);
             }

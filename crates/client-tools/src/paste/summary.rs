@@ -57,8 +57,9 @@ impl Summary {
             .filter(|node| is_healthy(node) && !stale.contains(&node.id))
             .filter_map(|node| node.master)
             .gather();
-        let lacks_replica =
-            |node: &NodeLine| is_healthy(node) && !node.slots.is_empty() && !replicated.contains(&node.id);
+        let lacks_replica = |node: &NodeLine| {
+            is_healthy(node) && !node.slots.is_empty() && !replicated.contains(&node.id)
+        };
         let names = super::address_map::names(pasted);
         let names_where = |holds: &dyn Fn(&NodeLine) -> bool| {
             let matching = nodes.iter().filter(|it| holds(it));
@@ -69,7 +70,9 @@ impl Summary {
         };
         let failed = nodes.iter().filter(|node| node.flags.has(Flags::FAIL));
         Some(Summary {
-            unreplicated_masters: names_where(&|node| !replicated.is_empty() && lacks_replica(node)),
+            unreplicated_masters: names_where(&|node| {
+                !replicated.is_empty() && lacks_replica(node)
+            }),
             source: best.source,
             views: pasted.views.len(),
             nodes: all.clone().count(),

@@ -46,7 +46,8 @@ fn continues(line: &str, next: &str) -> bool {
     let tail = (line.len().saturating_sub(TAIL_BYTES)..).find_map(|start| line.get(start..));
     let mut words_before = tail.unwrap_or_default().rsplit(char::is_whitespace);
     let mut words_after = next.split(char::is_whitespace);
-    let (last, first) = (words_before.next().unwrap_or_default(), words_after.next().unwrap_or_default());
+    let (last, first) =
+        (words_before.next().unwrap_or_default(), words_after.next().unwrap_or_default());
     if last.is_empty() || first.is_empty() || is_field_boundary(last, first) {
         return false;
     }

@@ -46,15 +46,16 @@ impl Recording {
     /// Serializes it as the JSON of a recording file.
     pub fn to_json(&self) -> String {
         let json = serde_json::to_string(self).unwrap_or_default();
-        let spec_version = if self.spec.containers.iter().any(|it| ListedServer::of(it).link.is_some()) {
-            8
-        } else if CreatePins::of(&self.spec) != CreatePins::default() {
-            5
-        } else if has_later_version(&self.spec) {
-            3
-        } else {
-            1
-        };
+        let spec_version =
+            if self.spec.containers.iter().any(|it| ListedServer::of(it).link.is_some()) {
+                8
+            } else if CreatePins::of(&self.spec) != CreatePins::default() {
+                5
+            } else if has_later_version(&self.spec) {
+                3
+            } else {
+                1
+            };
         let action_versions = self.actions.iter().map(|(_, action)| recording_version(action));
         let version = action_versions.fold(spec_version, u32::max);
         match json.strip_suffix('}') {
@@ -194,7 +195,8 @@ struct RawRecording {
 }
 
 fn from_json(json: &[u8]) -> Result<Recording, RecordingError> {
-    let read: RawRecording = serde_json::from_slice(json).map_err(|error| parse_error(json, &error))?;
+    let read: RawRecording =
+        serde_json::from_slice(json).map_err(|error| parse_error(json, &error))?;
     let RawRecording {
         version,
         spec,

@@ -132,9 +132,9 @@ impl Reader<'_> {
                 let longer = ["||", "&&", "<<", ">>"];
                 rest.starts_with(operator.as_bytes())
                     && !(operator.len() == 1
-                        && longer
-                            .iter()
-                            .any(|two| two.starts_with(**operator) && rest.starts_with(two.as_bytes())))
+                        && longer.iter().any(|two| {
+                            two.starts_with(**operator) && rest.starts_with(two.as_bytes())
+                        }))
             };
             let Some(operator) = operators.iter().find(fits) else { return Some(left) };
             self.position += operator.len();

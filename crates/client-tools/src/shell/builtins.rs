@@ -244,8 +244,11 @@ impl Shell<'_> {
         let mut remaining =
             line.trim_matches(|letter: char| letter.is_whitespace() && is_separator(letter));
         if is_array {
-            let values =
-                remaining.split(is_separator).filter(|word| !word.is_empty()).map(str::to_owned).collect();
+            let values = remaining
+                .split(is_separator)
+                .filter(|word| !word.is_empty())
+                .map(str::to_owned)
+                .collect();
             let variable = super::state::Variable { values: Arc::new(values), exported: false };
             Arc::make_mut(&mut self.state.variables).insert(names.remove(0), variable);
             return Ok(i32::from(is_at_eof));

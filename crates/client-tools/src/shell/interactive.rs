@@ -1,5 +1,6 @@
 //! The shell's behaviour in an interactive terminal: no program is assumed to succeed, and input comes from the user.
 
+use super::TerminalLine;
 use super::run::Shell;
 use super::session::is_incomplete;
 use crate::cli::Note;
@@ -92,15 +93,15 @@ impl Shell<'_> {
     pub(super) fn read_eval_loop(&mut self) -> ShellFlow<()> {
         self.in_subshell(|shell| {
             shell.repeat(|shell, _| {
-                let mut text = shell.typed_line(&format!(
-                    "root@{}:{}# ",
-                    shell.start.hostname, shell.state.folder
-                ))?;
+                let prompt = format!("root@{}:{}# ", shell.start.hostname, shell.state.folder);
+                let mut text = shell
+                    .typed_line(&prompt)
+                    .inspect_err(|_| shell.replay_log.call.reads = TerminalLine::Command)?;
                 while is_incomplete(text.strip_suffix('\n').unwrap_or(&text)) {
                     shell.charge_steps(1 + text.len() / 256)?;
-                    text += &shell
-                        .typed_line(CONTINUATION_PROMPT)
-                        .inspect_err(|_| shell.replay_log.call.continues_command = true)?;
+                    text += &shell.typed_line(CONTINUATION_PROMPT).inspect_err(|_| {
+                        shell.replay_log.call.reads = TerminalLine::Continuation
+                    })?;
                 }
                 shell.eval(&text).map(|()| !text.is_empty())
             })

@@ -37,8 +37,10 @@ impl Shell<'_> {
 
     /// Starts the programs of supervisord's configuration; false if there is none. It does not restart them.
     fn supervise(&mut self, words: &[String]) -> ShellFlow<bool> {
-        let config_option = words.windows(2).find(|two| two[0] == "-c" || two[0] == "--configuration");
-        let mut paths = config_option.map(|two| two[1].as_str()).into_iter().chain(SUPERVISOR_FILES);
+        let config_option =
+            words.windows(2).find(|two| two[0] == "-c" || two[0] == "--configuration");
+        let mut paths =
+            config_option.map(|two| two[1].as_str()).into_iter().chain(SUPERVISOR_FILES);
         let main = paths.find_map(|path| self.state.read(path)).unwrap_or_default();
         let is_included = |path: &str| {
             path.starts_with("/etc/supervisor/conf.d/") || path.starts_with("/etc/supervisord.d/")

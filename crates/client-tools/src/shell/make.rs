@@ -77,8 +77,8 @@ impl Shell<'_> {
                     None => targets.push(word.clone()),
                 }
             }
-            let Some(path) =
-                file_option.or(FILE_NAMES.into_iter().find(|path| shell.state.read(path).is_some()))
+            let Some(path) = file_option
+                .or(FILE_NAMES.into_iter().find(|path| shell.state.read(path).is_some()))
             else {
                 return shell.make_error("No targets specified and no makefile found.  Stop.");
             };

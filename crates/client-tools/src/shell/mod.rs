@@ -47,7 +47,7 @@ mod wrappers;
 pub use parse::outline::outline;
 pub use program_name::program;
 pub use replay_log::{Syscall, SyscallResult};
-pub use session::{ProgramCall, ShellSession, is_incomplete, literal_command};
+pub use session::{ProgramCall, ShellSession, TerminalLine, is_incomplete, literal_command};
 pub use syntax::Outline;
 pub use tools::is_program;
 pub use {

@@ -53,13 +53,18 @@ fn not_simulated(lang: Lang, what: &str) -> String {
         .iter()
         .find(|(names, _)| names.contains(&name))
         .map_or("shell-there-is", |(_, id)| id);
-    format!("{} {}", text(lang, "shell-not-here", &[("line", what.into())]), word(lang, alternative_id))
+    format!(
+        "{} {}",
+        text(lang, "shell-not-here", &[("line", what.into())]),
+        word(lang, alternative_id)
+    )
 }
 
 fn message(lang: Lang, id: &str, pairs: &[(&str, String)]) -> String {
     let args: Vec<(&str, Arg)> =
         pairs.iter().map(|(name, value)| (*name, Arg::from(value.as_str()))).collect();
-    let optional_text = |id: String| Some(text(lang, &id, &args)).filter(|translated| *translated != id);
+    let optional_text =
+        |id: String| Some(text(lang, &id, &args)).filter(|translated| *translated != id);
     let place = pairs
         .iter()
         .find(|(name, place)| *name == "place" && !place.is_empty())

@@ -23,7 +23,8 @@ impl Shell<'_> {
             }
         }
         let script_name = self.state.args.first().cloned().unwrap_or_default();
-        self.state.args = Arc::new(std::iter::once(script_name).chain(words.iter().cloned()).collect());
+        self.state.args =
+            Arc::new(std::iter::once(script_name).chain(words.iter().cloned()).collect());
     }
 
     fn set_option(&mut self, name: &str, on: bool) {

@@ -106,7 +106,8 @@ impl Parser<'_> {
     }
     /// Consumes the next word if it is this keyword, and returns whether it was.
     fn eat_keyword(&mut self, word: &str) -> ParseResult<bool> {
-        let is_next = matches!(self.peek()?, ShellToken::Word(next) if next.literal() == Some(word));
+        let is_next =
+            matches!(self.peek()?, ShellToken::Word(next) if next.literal() == Some(word));
         if is_next {
             self.lookahead = None;
         }
@@ -440,7 +441,9 @@ impl Parser<'_> {
         }
         self.lookahead = None;
         let kind = match operator {
-            "<<" | "<<-" => RedirectKind::HereDocument(self.lexer.here_document(operator == "<<-")?),
+            "<<" | "<<-" => {
+                RedirectKind::HereDocument(self.lexer.here_document(operator == "<<-")?)
+            }
             _ => {
                 let ShellToken::Word(mut word) = self.next()? else { return Err(SyntaxError) };
                 let is_stream = word.literal().is_none_or(|text| {
@@ -455,7 +458,11 @@ impl Parser<'_> {
                     ">&" | "<&" if is_stream => RedirectKind::Duplicate(word),
                     _ => {
                         let both_streams = operator.starts_with('&') || operator == ">&";
-                        RedirectKind::Output { word, append: operator.ends_with(">>"), both_streams }
+                        RedirectKind::Output {
+                            word,
+                            append: operator.ends_with(">>"),
+                            both_streams,
+                        }
                     }
                 }
             }

@@ -60,14 +60,20 @@ impl Glob {
 
     /// Removes a matching prefix of `text`, or a suffix if `is_suffix`. `is_longest` picks the longest match instead of
     /// the shortest.
-    pub(super) fn strip_affix<'a>(&self, text: &'a str, is_suffix: bool, is_longest: bool) -> &'a str {
+    pub(super) fn strip_affix<'a>(
+        &self,
+        text: &'a str,
+        is_suffix: bool,
+        is_longest: bool,
+    ) -> &'a str {
         let mut boundaries: Vec<usize> =
             text.char_indices().map(|(at, _)| at).chain([text.len()]).collect();
         // The shortest part to cut comes first, or the longest.
         if is_suffix != is_longest {
             boundaries.reverse();
         }
-        let fits = |at: &&usize| self.matches(if is_suffix { &text[**at..] } else { &text[..**at] });
+        let fits =
+            |at: &&usize| self.matches(if is_suffix { &text[**at..] } else { &text[..**at] });
         match boundaries.iter().find(fits) {
             Some(&at) if is_suffix => &text[..at],
             Some(&at) => &text[at..],
@@ -147,7 +153,8 @@ pub(super) fn match_bracket(pattern: &[char], letter: char) -> Option<(usize, bo
                 } else {
                     from
                 };
-                let is_range = pattern.get(at + 1) == Some(&'-') && pattern.get(at + 2) != Some(&']');
+                let is_range =
+                    pattern.get(at + 1) == Some(&'-') && pattern.get(at + 2) != Some(&']');
                 let to = if is_range {
                     at += 2;
                     *pattern.get(at)?

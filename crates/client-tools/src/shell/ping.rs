@@ -36,7 +36,8 @@ impl Shell<'_> {
                 self.syscall(Syscall::Sleep(Millis(1000)))?;
             }
             let sent_at = self.now()?;
-            let has_reply = self.syscall(Syscall::Ping(address.clone()))? == SyscallResult::Done(true);
+            let has_reply =
+                self.syscall(Syscall::Ping(address.clone()))? == SyscallResult::Done(true);
             if has_reply {
                 let millis = self.now()?.micros_since(sent_at) as f64 / 1000.0;
                 round_trips.push(millis);
@@ -55,7 +56,8 @@ impl Shell<'_> {
         ))?;
         if !round_trips.is_empty() {
             let fastest = round_trips.iter().copied().fold(f64::MAX, f64::min);
-            let (slowest, sum) = (round_trips.iter().copied().fold(0.0, f64::max), round_trips.iter().sum::<f64>());
+            let (slowest, sum) =
+                (round_trips.iter().copied().fold(0.0, f64::max), round_trips.iter().sum::<f64>());
             let mean = sum / round_trips.len() as f64;
             self.print_stdout(&format!(
                 "round-trip min/avg/max = {fastest:.3}/{mean:.3}/{slowest:.3} ms\n"

@@ -122,7 +122,8 @@ fn padded(flags: &str, letter: &str, word: &str) -> ShellFlow<String> {
         _ => word.chars().take(precision.unwrap_or(usize::MAX)).collect(),
     };
     let aligns_left = width.contains('-');
-    let pads_with_zeros = width.trim_start_matches(['-', '+', ' ']).starts_with('0') && letter != "s";
+    let pads_with_zeros =
+        width.trim_start_matches(['-', '+', ' ']).starts_with('0') && letter != "s";
     let width = checked_width(width.trim_start_matches(['-', '+', ' ', '0']).parse().unwrap_or(0))?;
     Ok(match (aligns_left, pads_with_zeros) {
         (true, _) => format!("{text:width$}"),

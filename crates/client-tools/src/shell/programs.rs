@@ -182,7 +182,7 @@ impl Shell<'_> {
                 variables: self.state.environment(),
                 background: self.state.background,
                 folder: self.state.folder.clone(),
-                continues_command: false,
+                reads: Default::default(),
             };
         })?;
         self.state.status = 0;
@@ -416,7 +416,8 @@ impl Shell<'_> {
             words == ["daemonize", "yes"]
         };
         let has_daemon_flag = argv.windows(2).any(|two| two[0] == "--daemonize" && two[1] == "yes");
-        let background = self.state.background || has_daemon_flag || file.lines().any(enables_daemon);
+        let background =
+            self.state.background || has_daemon_flag || file.lines().any(enables_daemon);
         let folder = self.state.folder.clone();
         let answer = self.syscall(Syscall::Serve { argv, folder, background })?;
         // A real daemonized server listens before the next program connects. One started with `&` does not.

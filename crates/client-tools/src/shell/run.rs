@@ -40,7 +40,8 @@ impl Shell<'_> {
     pub(super) fn syscall(&mut self, call: Syscall) -> ShellFlow<SyscallResult> {
         self.check_background(&call);
         let answer = self.replay_log.request(call, &mut self.state)?;
-        let is_past_deadline = self.state.options.deadline_us.is_some_and(|at| at <= self.state.elapsed_us);
+        let is_past_deadline =
+            self.state.options.deadline_us.is_some_and(|at| at <= self.state.elapsed_us);
         if is_past_deadline { Err(ShellStop::TimedOut) } else { Ok(answer) }
     }
     /// Counts steps, and ends the script if it exceeds its limit.
@@ -97,7 +98,8 @@ impl Shell<'_> {
 
     fn chain(&mut self, item: &AndOrList) -> ShellFlow<()> {
         let pipelines = std::iter::once(&item.first).chain(item.rest.iter().map(|(_, next)| next));
-        let connectors = std::iter::once(None).chain(item.rest.iter().map(|(connector, _)| Some(*connector)));
+        let connectors =
+            std::iter::once(None).chain(item.rest.iter().map(|(connector, _)| Some(*connector)));
         let last = item.rest.len();
         for (at, (connector, pipeline)) in connectors.zip(pipelines).enumerate() {
             let should_run = match connector {
@@ -111,7 +113,8 @@ impl Shell<'_> {
             let was_in_condition = std::mem::replace(&mut self.state.in_condition, true);
             self.state.in_condition = was_in_condition || at != last || pipeline.negated;
             let result = self.pipeline(pipeline);
-            let is_status_tested = std::mem::replace(&mut self.state.in_condition, was_in_condition);
+            let is_status_tested =
+                std::mem::replace(&mut self.state.in_condition, was_in_condition);
             result?;
             if !is_status_tested && self.state.status != 0 && !is_compound(pipeline) {
                 self.command_failed()?;
@@ -317,7 +320,11 @@ impl Shell<'_> {
             let syscalls_before = shell.state.answered_syscalls;
             let holds = shell.run_condition(test)? != until;
             let made_syscall = syscalls_before != shell.state.answered_syscalls;
-            if shell.is_dry_run && MAX_GUESSED_ITERATIONS <= round && holds && (made_syscall || is_infinite) {
+            if shell.is_dry_run
+                && MAX_GUESSED_ITERATIONS <= round
+                && holds
+                && (made_syscall || is_infinite)
+            {
                 // An infinite loop that has not hit a `break` runs for ever. Any other loop is assumed to get what it
                 // waits for.
                 return if is_infinite {

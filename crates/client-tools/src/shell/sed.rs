@@ -182,7 +182,8 @@ impl<'a> Editor<'a> {
                 Action::Substitute(substitution) => self.substitute(tool, substitution)?,
                 Action::Translate(pairs) => {
                     tool.charge(self.pattern.text.len().saturating_mul(pairs.len()) / 8)?;
-                    let translate = |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |it| it.1);
+                    let translate =
+                        |c| pairs.iter().find(|(from, _)| *from == c).map_or(c, |it| it.1);
                     self.pattern.text = self.pattern.text.chars().map(translate).collect();
                 }
                 Action::Text('a', text) => self.appended.push(text),
@@ -265,7 +266,12 @@ impl<'a> Editor<'a> {
         Ok(!is_past_end || !was_open && self.is_at(tool, from, line_count)?)
     }
 
-    fn is_at(&mut self, tool: &mut Tool, address: &'a Address, line_count: usize) -> ToolResult<bool> {
+    fn is_at(
+        &mut self,
+        tool: &mut Tool,
+        address: &'a Address,
+        line_count: usize,
+    ) -> ToolResult<bool> {
         Ok(match address {
             Address::Line(number) | Address::Following(number) => *number == self.number,
             Address::Step { first, step } => {

@@ -40,8 +40,20 @@ pub struct ProgramCall {
     pub folder: String,
     /// Whether it was started with `&`.
     pub background: bool,
-    /// Whether it reads the next line of an incomplete command.
-    pub continues_command: bool,
+    /// What it reads, if it reads a line from the terminal.
+    pub reads: TerminalLine,
+}
+
+/// What a shell reads from the terminal.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum TerminalLine {
+    /// The input of `read`.
+    #[default]
+    Answer,
+    /// A command, in a shell without a script.
+    Command,
+    /// The next line of an incomplete command.
+    Continuation,
 }
 
 impl ShellSession {

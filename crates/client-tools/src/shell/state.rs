@@ -201,7 +201,8 @@ impl ShellState {
     pub(super) fn is_folder(&self, path: &str) -> bool {
         let path = self.absolute_path(path);
         let prefix = format!("{}/", path.trim_end_matches('/'));
-        let is_inside = |other: Option<&String>| other.is_some_and(|other| other.starts_with(&prefix));
+        let is_inside =
+            |other: Option<&String>| other.is_some_and(|other| other.starts_with(&prefix));
         path == "/"
             || self.folders.contains(&path)
             || is_inside(self.files.range(prefix.clone()..).next().map(|(path, _)| path))

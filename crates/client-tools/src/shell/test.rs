@@ -57,7 +57,8 @@ impl Shell<'_> {
     }
 
     fn unary_test(&mut self, operator: &str, word: &str) -> ShellFlow<bool> {
-        if ["-e", "-f", "-d", "-r", "-w", "-x", "-s", "-S"].contains(&operator) && !self.is_known(word)
+        if ["-e", "-f", "-d", "-r", "-w", "-x", "-s", "-S"].contains(&operator)
+            && !self.is_known(word)
         {
             self.check_path(&format!("test {operator}"), word);
         }
@@ -151,7 +152,9 @@ impl Shell<'_> {
             }
         }
         match words {
-            [not, rest @ ..] if not.literal() == Some("!") => self.test_words(rest).map(|holds| !holds),
+            [not, rest @ ..] if not.literal() == Some("!") => {
+                self.test_words(rest).map(|holds| !holds)
+            }
             [open, inside @ .., close]
                 if open.literal() == Some("(") && close.literal() == Some(")") =>
             {
@@ -159,11 +162,13 @@ impl Shell<'_> {
             }
             [only] => Ok(!self.expand_to_string(only)?.is_empty()),
             [operator, word] => {
-                let (operator, word) = (self.expand_to_string(operator)?, self.expand_to_string(word)?);
+                let (operator, word) =
+                    (self.expand_to_string(operator)?, self.expand_to_string(word)?);
                 self.unary_test(&operator, &word)
             }
             [left, operator, right] => {
-                let (left, operator) = (self.expand_to_string(left)?, self.expand_to_string(operator)?);
+                let (left, operator) =
+                    (self.expand_to_string(left)?, self.expand_to_string(operator)?);
                 let is_pattern = matches!(operator.as_str(), "=" | "==" | "!=");
                 let right = if is_pattern {
                     self.pattern(right)?

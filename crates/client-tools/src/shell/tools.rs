@@ -85,7 +85,10 @@ impl Shell<'_> {
         let first = operands.first().copied().unwrap_or_default();
         let code = match name {
             "cat" => {
-                operands.iter().filter(|it| **it != "-").for_each(|path| self.check_path(name, path));
+                operands
+                    .iter()
+                    .filter(|it| **it != "-")
+                    .for_each(|path| self.check_path(name, path));
                 return self.text_tool(name, words);
             }
             "sleep" => self.sleep(&operands)?,
@@ -113,7 +116,9 @@ impl Shell<'_> {
             "ping" => self.ping(words)?,
             "cp" | "mv" | "install" if !has('d') => self.copy(name, &operands)?,
             // A setup script runs a second time, on the files that it has generated.
-            "mkdir" if options.is_empty() && !self.interactive => self.make_new_folders(&operands)?,
+            "mkdir" if options.is_empty() && !self.interactive => {
+                self.make_new_folders(&operands)?
+            }
             "mkdir" | "install" => {
                 operands.iter().for_each(|path| self.state.make_folder(path));
                 0

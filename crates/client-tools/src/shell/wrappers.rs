@@ -39,13 +39,16 @@ impl Shell<'_> {
         }
         let before = self.state.clone();
         let outer_deadline = before.options.deadline_us;
-        let own_deadline = (0.0 < seconds).then(|| before.elapsed_us.saturating_add((seconds * 1e6) as u64));
+        let own_deadline =
+            (0.0 < seconds).then(|| before.elapsed_us.saturating_add((seconds * 1e6) as u64));
         let result = self.in_subshell(|shell| {
             shell.state.options.deadline_us = own_deadline.into_iter().chain(outer_deadline).min();
             shell.call(words)
         });
         let state = &mut self.state;
-        if result != Err(ShellStop::TimedOut) || outer_deadline.is_some_and(|at| at <= state.elapsed_us) {
+        if result != Err(ShellStop::TimedOut)
+            || outer_deadline.is_some_and(|at| at <= state.elapsed_us)
+        {
             return result;
         }
         state.captures.truncate(before.captures.len());
@@ -137,16 +140,20 @@ impl Shell<'_> {
             }
             None => input.split_whitespace().collect(),
         };
-        let group_size = if placeholder.is_some() { 1 } else { group_size.clamp(1, items.len().max(1)) };
+        let group_size =
+            if placeholder.is_some() { 1 } else { group_size.clamp(1, items.len().max(1)) };
         let mut groups: Vec<&[&str]> = items.chunks(group_size).collect();
-        groups.extend((items.is_empty() && runs_if_empty && placeholder.is_none()).then_some(&[][..]));
+        groups.extend(
+            (items.is_empty() && runs_if_empty && placeholder.is_none()).then_some(&[][..]),
+        );
         self.state.status = 0;
         let (mut block, resume_at) = self.replay_log.enter_part(&mut self.state);
         for (round, group) in groups.into_iter().enumerate().skip(resume_at) {
             let has_failed = self.state.status != 0;
             let argv = match &placeholder {
                 Some(placeholder) => {
-                    let occurrences: usize = command.iter().map(|word| word.matches(placeholder).count()).sum();
+                    let occurrences: usize =
+                        command.iter().map(|word| word.matches(placeholder).count()).sum();
                     self.charge_steps(1 + occurrences.saturating_mul(group[0].len()) / 64)?;
                     command.iter().map(|word| word.replace(placeholder, group[0])).collect()
                 }

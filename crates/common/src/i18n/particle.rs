@@ -9,7 +9,8 @@ use fluent_bundle::{FluentArgs, FluentValue};
 /// JOSA(word, form after a consonant, form after a vowel): the word with the right form.
 pub(super) fn josa<'a>(positional: &[FluentValue<'a>], _: &FluentArgs<'_>) -> FluentValue<'a> {
     let [word, after_consonant, after_vowel] = positional else { return FluentValue::Error };
-    let (word, after_consonant, after_vowel) = (value_text(word), value_text(after_consonant), value_text(after_vowel));
+    let (word, after_consonant, after_vowel) =
+        (value_text(word), value_text(after_consonant), value_text(after_vowel));
     // `으로`, unlike the others, is `로` after ㄹ too.
     let form = match last_sound(&word) {
         Sound::Vowel => &after_vowel,

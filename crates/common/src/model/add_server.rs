@@ -32,7 +32,8 @@ impl Spec {
         let Program::Server(server) = &model.program else { return None };
         let ix = ContainerIx(u16::try_from(self.containers.len()).ok()?);
         let is_shared = self.shares_namespace(template);
-        let port = if is_shared { self.next_port()? } else { self.choose_port(server.config.port)? };
+        let port =
+            if is_shared { self.next_port()? } else { self.choose_port(server.config.port)? };
         let (service, name) = self.fresh_name(&model, port);
         let location = if is_shared {
             ServerLocation { namespace: model.namespace, address: None }
@@ -62,7 +63,8 @@ impl Spec {
         let namespace_ix = self.container(template).map(|container| container.namespace);
         let owner = namespace_ix.and_then(|ix| self.namespaces.get(usize::from(ix.0))?.owner);
         let neighbours = self.servers().filter(|(ix, _)| {
-            self.container(*ix).map(|container| container.namespace) == namespace_ix && *ix != template
+            self.container(*ix).map(|container| container.namespace) == namespace_ix
+                && *ix != template
         });
         owner.is_none() || neighbours.count() != 0
     }
@@ -122,9 +124,11 @@ impl Spec {
         names: [&str; 2],
     ) -> Option<ServerLocation> {
         let model_namespace = self.namespaces.get(usize::from(model.namespace.0))?;
-        let (model_addresses, dynamic) = (model_namespace.addresses.clone(), model_namespace.dynamic_networks.clone());
+        let (model_addresses, dynamic) =
+            (model_namespace.addresses.clone(), model_namespace.dynamic_networks.clone());
         let next = |&(net, ip): &(NetworkIx, Ipv4Addr)| Some((net, self.next_address(net, ip)?));
-        let addresses: Option<Vec<(NetworkIx, Ipv4Addr)>> = model_addresses.iter().map(next).collect();
+        let addresses: Option<Vec<(NetworkIx, Ipv4Addr)>> =
+            model_addresses.iter().map(next).collect();
         let addresses = addresses?;
         let first_pair = model_addresses.first().zip(addresses.first());
         let address = first_pair.map(|((_, old), (_, new))| (*old, *new));
@@ -153,7 +157,8 @@ impl Spec {
         let all_addresses = || self.namespaces.iter().flat_map(|namespace| &namespace.addresses);
         let host_bits = 32 - u32::from(network.prefix.min(32));
         let last = network.subnet.to_bits() | u32::MAX.checked_shr(32 - host_bits).unwrap_or(0);
-        let is_free = |ip: &Ipv4Addr| *ip != network.gateway && all_addresses().all(|(_, used)| used != ip);
+        let is_free =
+            |ip: &Ipv4Addr| *ip != network.gateway && all_addresses().all(|(_, used)| used != ip);
         (ip.to_bits().saturating_add(1)..last).map(Ipv4Addr::from_bits).find(is_free)
     }
 
@@ -168,16 +173,19 @@ impl Spec {
     ) -> [Option<(u16, u16)>; 2] {
         let config = &server.config;
         let bus_offset = config.bus_port() - config.port.min(config.bus_port());
-        [(config.port, port), (config.bus_port(), port.saturating_add(bus_offset))].map(|(old, new)| {
-            let model_ports = &self.namespaces.get(usize::from(model.namespace.0))?.published;
-            let publish = *model_ports.iter().find(|publish| publish.container_port == old)?;
-            let is_taken = |host: u16| self.published_ports().any(|other| other.host_port == host);
-            let wanted = if publish.host_port == old { new } else { publish.host_port };
-            let host_port = (wanted..u16::MAX).find(|&host| !is_taken(host))?;
-            let namespace = self.namespaces.get_mut(usize::from(namespace_ix.0))?;
-            namespace.published.push(Publish { host_port, container_port: new, ..publish });
-            Some((publish.host_port, host_port))
-        })
+        [(config.port, port), (config.bus_port(), port.saturating_add(bus_offset))].map(
+            |(old, new)| {
+                let model_ports = &self.namespaces.get(usize::from(model.namespace.0))?.published;
+                let publish = *model_ports.iter().find(|publish| publish.container_port == old)?;
+                let is_taken =
+                    |host: u16| self.published_ports().any(|other| other.host_port == host);
+                let wanted = if publish.host_port == old { new } else { publish.host_port };
+                let host_port = (wanted..u16::MAX).find(|&host| !is_taken(host))?;
+                let namespace = self.namespaces.get_mut(usize::from(namespace_ix.0))?;
+                namespace.published.push(Publish { host_port, container_port: new, ..publish });
+                Some((publish.host_port, host_port))
+            },
+        )
     }
 }
 
@@ -205,12 +213,12 @@ impl Server {
             config.cluster_port = port.saturating_add(old_bus.saturating_sub(old_port));
         }
         let new_bus = config.bus_port();
-        let announced = |port: u16, old_and_new: (u16, u16), published: Option<(u16, u16)>| match published
-        {
-            Some((model_host_port, new_host_port)) if port == model_host_port => new_host_port,
-            _ if port == old_and_new.0 => old_and_new.1,
-            _ => port,
-        };
+        let announced =
+            |port: u16, old_and_new: (u16, u16), published: Option<(u16, u16)>| match published {
+                Some((model_host_port, new_host_port)) if port == model_host_port => new_host_port,
+                _ if port == old_and_new.0 => old_and_new.1,
+                _ => port,
+            };
         if config.announce_port != 0 {
             config.announce_port = announced(config.announce_port, (old_port, port), published[0]);
         }
@@ -248,7 +256,8 @@ impl Config {
 /// The common prefix of the names, up to the last hyphen before their numbers. `redis` if there is none.
 fn common_prefix(names: &[&str]) -> String {
     let Some((first, rest)) = names.split_first() else { return "redis".into() };
-    let common_len = |name: &&str| first.bytes().zip(name.bytes()).take_while(|(a, b)| a == b).count();
+    let common_len =
+        |name: &&str| first.bytes().zip(name.bytes()).take_while(|(a, b)| a == b).count();
     let length = rest.iter().map(common_len).min().unwrap_or(first.len());
     let common = first.get(..length).unwrap_or_default();
     let common = common.rsplit_once('-').map_or(common, |(stem, _)| stem);

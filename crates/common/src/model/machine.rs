@@ -19,7 +19,8 @@ impl Spec {
         let subnets: BTreeSet<[u8; 3]> =
             self.servers().filter_map(|(ix, _)| Some(subnet_24(self.address_of(ix)?))).gather();
         let by_subnet = 1 < subnets.len();
-        let namespace_of = |ix: ContainerIx| self.container(ix).map(|container| container.namespace);
+        let namespace_of =
+            |ix: ContainerIx| self.container(ix).map(|container| container.namespace);
         let subnet = self.address_of(ix).map(subnet_24);
         let is_colocated = |other: &ContainerIx| {
             namespace_of(*other) == namespace_of(ix)

@@ -302,7 +302,8 @@ impl Message {
         HEADER
             + match &self.body {
                 Body::Ping(gossip) | Body::Pong(gossip) | Body::Meet(gossip) => {
-                    104 * gossip.len() + self.header.hostname.as_ref().map_or(0, |name| ext_len(name))
+                    104 * gossip.len()
+                        + self.header.hostname.as_ref().map_or(0, |name| ext_len(name))
                 }
                 Body::Fail(_) => 40,
                 Body::Update { .. } => 2096,

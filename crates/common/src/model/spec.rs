@@ -302,7 +302,8 @@ impl Spec {
     /// Each gets a copy of `config` bound to its address, and is named `address:port`. The servers
     /// are not joined into a cluster.
     pub fn loopback(start: Time, config: &Config, addresses: &[(Ipv4Addr, u16)]) -> Spec {
-        let containers = addresses.iter().map(|&(ip, port)| loopback_server(config, ip, port)).collect();
+        let containers =
+            addresses.iter().map(|&(ip, port)| loopback_server(config, ip, port)).collect();
         Spec {
             project: "loopback".into(),
             start,
@@ -320,7 +321,8 @@ impl Spec {
     /// containers that use the host's network.
     pub fn is_host_only(&self) -> bool {
         // A Docker container's name cannot contain a colon.
-        self.networks.is_empty() && self.containers.iter().all(|container| container.name.contains(':'))
+        self.networks.is_empty()
+            && self.containers.iter().all(|container| container.name.contains(':'))
     }
     /// The container with this index.
     pub fn container(&self, ix: ContainerIx) -> Option<&Container> {
@@ -330,7 +332,9 @@ impl Spec {
     pub fn find(&self, name: &str) -> Option<ContainerIx> {
         let position_by =
             |pick: fn(&Container) -> &str| self.containers.iter().position(|c| pick(c) == name);
-        position_by(|c| &c.name).or_else(|| position_by(|c| &c.service)).map(|ix| ContainerIx(ix as u16))
+        position_by(|c| &c.name)
+            .or_else(|| position_by(|c| &c.service))
+            .map(|ix| ContainerIx(ix as u16))
     }
 }
 

@@ -52,14 +52,16 @@ impl Spec {
     /// The version of the command-line tool at a place: that of its server, or else of the first one.
     pub fn tool_profile(&self, at: Place) -> Profile {
         let local_server = self.servers().find(|(ix, _)| at == Place::Container(*ix));
-        local_server.or_else(|| self.servers().next())
+        local_server
+            .or_else(|| self.servers().next())
             .map(|(_, server)| server.config.profile())
             .unwrap_or_default()
     }
 
     /// Whether every server starts without a `nodes.conf`.
     pub fn is_fresh(&self) -> bool {
-        self.shared_nodes_conf.is_none() && self.servers().all(|(_, server)| server.nodes_conf.is_none())
+        self.shared_nodes_conf.is_none()
+            && self.servers().all(|(_, server)| server.nodes_conf.is_none())
     }
 
     /// Validates indices, durations, node IDs and settings, but not whether a cluster will form.
@@ -122,7 +124,8 @@ impl Spec {
         if !are_dependencies_valid {
             return Err("depends_on".into());
         }
-        let is_top_level = |ix: ContainerIx| self.container(ix).is_some_and(|other| other.parent.is_none());
+        let is_top_level =
+            |ix: ContainerIx| self.container(ix).is_some_and(|other| other.parent.is_none());
         if container.parent.is_some_and(|ix| !is_top_level(ix)) {
             return Err("inside".into());
         }

@@ -37,7 +37,8 @@ impl Topology {
 /// no line for `me`.
 pub fn for_node(shared_conf: &str, me: NodeId) -> Option<String> {
     let id = format!("{me} ");
-    let line_start = if shared_conf.starts_with(&id) { 0 } else { shared_conf.find(&format!("\n{id}"))? + 1 };
+    let line_start =
+        if shared_conf.starts_with(&id) { 0 } else { shared_conf.find(&format!("\n{id}"))? + 1 };
     let address_start = line_start + id.len();
     let flags = address_start + shared_conf[address_start..].find(' ')? + 1;
     let (before, rest) = shared_conf.split_at(flags);
@@ -229,7 +230,9 @@ impl FromStr for Address {
     type Err = InvalidTopology;
     fn from_str(text: &str) -> Result<Address, InvalidTopology> {
         let (endpoint, hostname) = match text.split_once(',') {
-            Some((endpoint, name)) => (endpoint, Some(name.to_owned()).filter(|name| !name.is_empty())),
+            Some((endpoint, name)) => {
+                (endpoint, Some(name.to_owned()).filter(|name| !name.is_empty()))
+            }
             None => (text, None),
         };
         // Redis versions before 4 print no bus port.
@@ -240,7 +243,12 @@ impl FromStr for Address {
         let (ip, port) = client.rsplit_once(':').ok_or_else(|| invalid_field("address")(text))?;
         let port: u16 = field("port", port)?;
         let default_bus_port = if port == 0 { 0 } else { port.saturating_add(10_000) };
-        Ok(Address { ip: ip.to_owned(), port, bus_port: bus_port.unwrap_or(default_bus_port), hostname })
+        Ok(Address {
+            ip: ip.to_owned(),
+            port,
+            bus_port: bus_port.unwrap_or(default_bus_port),
+            hostname,
+        })
     }
 }
 

@@ -76,7 +76,9 @@ impl<'a> Variables<'a> {
             match name.as_str() {
                 HOST => variables.host = Some(value),
                 ZONE => variables.zone = Some(value),
-                PLACEMENT => variables.placement = Some(Placement::named(value).ok_or(value.as_str())),
+                PLACEMENT => {
+                    variables.placement = Some(Placement::named(value).ok_or(value.as_str()))
+                }
                 ADDRESS => {
                     let parts = value.rsplit_once(':');
                     variables.listed_address =

@@ -147,7 +147,8 @@ impl Reply {
             Reply::ByProtocol(forms) => forms[usize::from(resp3)].encode_into(protocol, out),
             Reply::WithProtocol(protocol, reply) => reply.encode_into(*protocol, out),
             Reply::Map(pairs) => {
-                let (type_byte, len) = if resp3 { (b'%', pairs.len()) } else { (b'*', pairs.len() * 2) };
+                let (type_byte, len) =
+                    if resp3 { (b'%', pairs.len()) } else { (b'*', pairs.len() * 2) };
                 line(out, type_byte, len.to_string().as_bytes());
                 for (key, value) in pairs {
                     key.encode_into(protocol, out);

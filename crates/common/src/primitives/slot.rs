@@ -178,7 +178,8 @@ impl SlotSet {
         for run in &self.runs {
             let mut next = run.first;
             let may_overlap = |hole: &&Run| hole.first <= run.last;
-            for hole in other.runs[other.run_index_from(run.first)..].iter().take_while(may_overlap) {
+            for hole in other.runs[other.run_index_from(run.first)..].iter().take_while(may_overlap)
+            {
                 keep(next, hole.first);
                 next = hole.last + 1;
             }

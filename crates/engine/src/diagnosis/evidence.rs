@@ -119,7 +119,9 @@ pub(super) fn of(survey: &ClusterSurvey<'_>, cause: &Cause) -> Vec<Evidence> {
         Cause::SharedNetwork { nodes, .. } | Cause::Unreachable { nodes } => {
             collector.flags(observers, nodes)
         }
-        Cause::WrongAddress { .. } | Cause::AddressesChanged { .. } => collector.address(&cause.nodes()),
+        Cause::WrongAddress { .. } | Cause::AddressesChanged { .. } => {
+            collector.address(&cause.nodes())
+        }
         Cause::Recovering { .. } | Cause::Unknown => {
             collector.state(observers);
             collector.flags(observers, &survey.masters);
@@ -163,7 +165,8 @@ impl Collector<'_> {
         statement_of: &dyn Fn(ContainerIx) -> Option<Statement>,
     ) {
         let mut running = nodes.iter().filter(|ix| self.survey.is_running(**ix));
-        let found = running.find_map(|&node| Some(Evidence { node, statement: statement_of(node)? }));
+        let found =
+            running.find_map(|&node| Some(Evidence { node, statement: statement_of(node)? }));
         self.evidence.extend(found);
     }
 

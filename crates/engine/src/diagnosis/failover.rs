@@ -42,7 +42,10 @@ impl ClusterSurvey<'_> {
         let never_synced = |ix| has_never_synced(self.world, ix);
         let mut causes = self.sync_obstacles(master, &stale);
         causes.push(Cause::UnsyncedReplica { master, replicas: select(&stale, &never_synced) });
-        causes.push(Cause::StaleReplica { master, replicas: select(&stale, &|ix| !never_synced(ix)) });
+        causes.push(Cause::StaleReplica {
+            master,
+            replicas: select(&stale, &|ix| !never_synced(ix)),
+        });
         // Every replica that does not take over becomes stale in the end.
         let position = if disabled == available { 0 } else { causes.len() };
         causes.insert(position, Cause::FailoverDisabled { master, replicas: disabled });
@@ -88,17 +91,26 @@ pub(super) fn check(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
             continue;
         }
         if !obstacles.is_empty() {
-            let recovery =
-                SelfRecovery::No.uncertain_if(may_resolve_itself(survey, master, is_cluster_unstable));
+            let recovery = SelfRecovery::No.uncertain_if(may_resolve_itself(
+                survey,
+                master,
+                is_cluster_unstable,
+            ));
             let causes: Vec<Cause> =
                 obstacles.into_iter().map(|it| cause_from_listing(world, it)).collect();
             // One replica that may yet be elected is enough.
-            let has_electable_replica = causes.iter().any(|it| matches!(it, Cause::NotReplaced { .. }));
-            results
-                .outages
-                .extend(causes.into_iter().map(|it| (it, recovery.uncertain_if(has_electable_replica))));
+            let has_electable_replica =
+                causes.iter().any(|it| matches!(it, Cause::NotReplaced { .. }));
+            results.outages.extend(
+                causes.into_iter().map(|it| (it, recovery.uncertain_if(has_electable_replica))),
+            );
         } else if has_majority {
-            check_election(survey, master, is_cluster_unstable || MAX_CERTAIN_ELECTIONS < lost.len(), results);
+            check_election(
+                survey,
+                master,
+                is_cluster_unstable || MAX_CERTAIN_ELECTIONS < lost.len(),
+                results,
+            );
         }
     }
     // What blocks a recovery matters more than a failover that succeeds.
@@ -116,7 +128,11 @@ fn is_vote_in_flight(world: &World) -> bool {
 }
 
 /// Whether the obstacles to a failover might end by themselves, or the master return.
-fn may_resolve_itself(survey: &ClusterSurvey<'_>, master: ContainerIx, is_cluster_unstable: bool) -> bool {
+fn may_resolve_itself(
+    survey: &ClusterSurvey<'_>,
+    master: ContainerIx,
+    is_cluster_unstable: bool,
+) -> bool {
     let may_become_candidate = |&ix: &ContainerIx| {
         let node = survey.node(ix);
         // When a silent link times out, the age of the data starts again from zero.
@@ -125,8 +141,9 @@ fn may_resolve_itself(survey: &ClusterSurvey<'_>, master: ContainerIx, is_cluste
             || can_sync(survey, ix, master);
         node.cluster().in_manual_failover() || may_be_fresh && !node.config().replica_no_failover
     };
-    let may_return =
-        |ix: &ContainerIx| is_cluster_unstable && survey.is_running(*ix) || survey.starting.contains(ix);
+    let may_return = |ix: &ContainerIx| {
+        is_cluster_unstable && survey.is_running(*ix) || survey.starting.contains(ix)
+    };
     survey.available_replicas(master).iter().any(may_become_candidate)
         || survey.lost_replicas(master).iter().chain([&master]).any(may_return)
         || survey.is_disputed(master)
@@ -162,8 +179,9 @@ fn check_election(
         flags.is_some_and(|flags| flags.has(FAILING) || !flags.has(Flags::NOADDR))
     };
     if !survey.is_majority(select(&voters, &may_report).len() + survey.starting.len()) {
-        let is_in_doubt =
-            is_cluster_unstable || survey.is_disputed(master) || voters.iter().any(|ix| may_report(*ix));
+        let is_in_doubt = is_cluster_unstable
+            || survey.is_disputed(master)
+            || voters.iter().any(|ix| may_report(*ix));
         return results.add(
             Cause::NotDetected { master, replicas },
             SelfRecovery::No.uncertain_if(is_in_doubt),
@@ -176,8 +194,9 @@ fn check_election(
         survey.is_candidate(*ix, voting_ms.saturating_mul(3).saturating_add(2000))
     };
     let would_serve = |&ix: &ContainerIx| {
-        let followers =
-            select(&available, &|other| other != ix && survey.sync_obstacles(ix, &[other]).is_empty());
+        let followers = select(&available, &|other| {
+            other != ix && survey.sync_obstacles(ix, &[other]).is_empty()
+        });
         admits_clients(survey.world, ix)
             && survey.node(ix).cluster().assigned_count() == Slot::COUNT
             && needed_replicas(survey.node(ix)) as usize <= followers.len()
@@ -188,7 +207,8 @@ fn check_election(
         && survey.former_id(master).is_none()
         && replicas.iter().any(has_time)
         && replicas.iter().all(would_serve);
-    results.add(Cause::FailingOver { master, replicas }, SelfRecovery::Yes.uncertain_if(!is_certain));
+    results
+        .add(Cause::FailingOver { master, replicas }, SelfRecovery::Yes.uncertain_if(!is_certain));
     if let [only] = available[..]
         && let needed @ 1.. = needed_replicas(survey.node(only))
     {

@@ -30,14 +30,18 @@ pub(super) fn check(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
     }
     let mut reported_peers = Vec::new();
     for (node, peer) in survey.missing_addresses() {
-        if survey.is_running(peer) && survey.masters.contains(&peer) && !reported_peers.contains(&peer) {
+        if survey.is_running(peer)
+            && survey.masters.contains(&peer)
+            && !reported_peers.contains(&peer)
+        {
             reported_peers.push(peer);
             // The peer's own PING brings its address back, and gossip that of a suspected peer.
             let may_learn = has_address(world, peer, node)
                 || survey.links.suspected.contains(&peer)
                 || survey.has_flag(peer, node, FAILING);
             let is_in_doubt = may_learn || !survey.starting.is_empty();
-            results.add(Cause::NoAddress { node, peer }, SelfRecovery::No.uncertain_if(is_in_doubt));
+            results
+                .add(Cause::NoAddress { node, peer }, SelfRecovery::No.uncertain_if(is_in_doubt));
             // The node redirects clients to `:0`.
             results.is_down = true;
         }

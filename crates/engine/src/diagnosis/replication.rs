@@ -25,9 +25,11 @@ impl ClusterSurvey<'_> {
     ) -> Vec<Cause> {
         let Some(master_config) = self.world.config_of(master) else { return Vec::new() };
         let config = |ix| self.node(ix).config();
-        let rejected =
-            select(replicas, &|ix| !accepts_replica(self.world.node(master), master_config, config(ix)));
-        let incompatible = select(replicas, &|ix| !config(ix).profile().can_load(master_config.profile()));
+        let rejected = select(replicas, &|ix| {
+            !accepts_replica(self.world.node(master), master_config, config(ix))
+        });
+        let incompatible =
+            select(replicas, &|ix| !config(ix).profile().can_load(master_config.profile()));
         let causes = [
             Cause::WrongCredentials { master, replicas: rejected },
             Cause::SnapshotVersion { master, replicas: incompatible },
@@ -109,7 +111,8 @@ pub(super) fn has_spare_replica(survey: &ClusterSurvey<'_>) -> bool {
 fn is_spare(survey: &ClusterSurvey<'_>, ix: ContainerIx) -> bool {
     let (view, config) = (survey.node(ix).cluster(), survey.node(ix).config());
     let Some(master) = view.me().master().map(|master| view.peer(master)) else { return false };
-    let is_running = |id| survey.world.container_of_any_id(id).is_some_and(|ix| survey.is_available(ix));
+    let is_running =
+        |id| survey.world.container_of_any_id(id).is_some_and(|ix| survey.is_available(ix));
     let siblings = master.replicas().map(|it| view.peer(it));
     let working = siblings.filter(|it| !it.has_failed() || is_running(it.id())).count();
     config.allow_replica_migration && (config.migration_barrier.max(1) as usize) < working

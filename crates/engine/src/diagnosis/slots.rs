@@ -102,8 +102,10 @@ fn check_migrations(survey: &ClusterSurvey<'_>, results: &mut CheckResults) {
     for ix in select(&survey.available, &|ix| !survey.node(ix).cluster().is_replica()) {
         let (view, rules) = (survey.node(ix).cluster(), survey.node(ix).config().profile().rules());
         let container_of = |peer| container_with_id(world, view.peer(peer).id());
-        let outgoing = view.all_migrating().map(|(slot, peer)| (slot, Some(ix), container_of(peer)));
-        let incoming = view.all_importing().map(|(slot, peer)| (slot, container_of(peer), Some(ix)));
+        let outgoing =
+            view.all_migrating().map(|(slot, peer)| (slot, Some(ix), container_of(peer)));
+        let incoming =
+            view.all_importing().map(|(slot, peer)| (slot, container_of(peer), Some(ix)));
         for (slot, source, target) in outgoing.chain(incoming) {
             let has_job = world.is_job_running();
             if checked_slots.contains(slot) || has_job && !broken.contains(slot) {

@@ -11,7 +11,8 @@ pub(super) fn compose(spec: &Spec) -> String {
     let mut text = String::from("services:\n");
     for (_, server) in spec.servers() {
         let config = &server.config;
-        let settings = EXPORTED_DIRECTIVES.iter().filter_map(|name| Some((name, config.get(name)?)));
+        let settings =
+            EXPORTED_DIRECTIVES.iter().filter_map(|name| Some((name, config.get(name)?)));
         let flags =
             settings.filter(|(_, value)| !value.is_empty() && !value.contains(char::is_whitespace));
         let flags: String = flags.map(|(name, value)| format!(" --{name} {value}")).collect();

@@ -53,7 +53,9 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
         if let Some(action) = entry.action() {
             let action_lines = steps.of_action(action, &entries[index..]);
             let restored = update_rules(world, &mut rules, action);
-            steps.lines.extend(action_lines.into_iter().chain(restored).map(|line| (entry.at, line)));
+            steps
+                .lines
+                .extend(action_lines.into_iter().chain(restored).map(|line| (entry.at, line)));
         }
         while let Some(call) = calls.next_if(|call| call.after <= entry.id) {
             steps.add_call(call);
@@ -63,7 +65,9 @@ pub(super) fn text(world: &World, entries: &[Entry], ids: &mut NodeIds) -> Strin
     for (at, line) in steps.lines {
         let seconds = at.micros_since(world.spec().start) / 1_000_000;
         let _infallible = match line {
-            Line::Command(command) => writeln!(text, "at {seconds} {}", ids.translate(world, command)),
+            Line::Command(command) => {
+                writeln!(text, "at {seconds} {}", ids.translate(world, command))
+            }
             Line::Comment(description) => {
                 writeln!(text, "# {seconds} s: {}", description.replace('\n', " "))
             }
@@ -241,8 +245,9 @@ fn add_keys(world: &World, at: Place, spec: &AddKeys) -> Option<Line> {
 
 fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
     let quoted_name = |ix: &ContainerIx| for_shell(name(world, *ix));
-    let docker =
-        |subcommand: &str, ix: &ContainerIx| vec![Line::Command(format!("docker {subcommand} {}", quoted_name(ix)))];
+    let docker = |subcommand: &str, ix: &ContainerIx| {
+        vec![Line::Command(format!("docker {subcommand} {}", quoted_name(ix)))]
+    };
     match action {
         Action::Start(ix) | Action::Remove { node: ix, .. } if world.is_outside_project(*ix) => {
             vec![skipped(&format!("{} is not in the Compose project", name(world, *ix)))]
@@ -270,7 +275,10 @@ fn lines(world: &World, entry: &Entry, action: &Action) -> Vec<Line> {
             let volume =
                 world.spec().container(*node).and_then(|it| it.volume()).filter(|_| *volumes);
             let volume = volume.map(|it| Line::Command(format!("remove_volume {}", for_shell(it))));
-            [Line::Command(format!("remove {}", quoted_name(node)))].into_iter().chain(volume).collect()
+            [Line::Command(format!("remove {}", quoted_name(node)))]
+                .into_iter()
+                .chain(volume)
+                .collect()
         }
         Action::LoseDisk(ix) => vec![Line::Command(format!(
             "docker run --rm --volumes-from {} \"$image\" sh -c 'rm -rf /data/*'",

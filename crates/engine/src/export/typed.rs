@@ -35,7 +35,8 @@ impl TypedLines {
                     }
                 }
                 (_, EntrySource::Client(client)) => {
-                    if let Some(start) = entry.caused_by().filter(|id| non_interactive.contains(id)) {
+                    if let Some(start) = entry.caused_by().filter(|id| non_interactive.contains(id))
+                    {
                         typed.started.entry(client).or_insert(start);
                     }
                 }

@@ -329,7 +329,8 @@ impl Node {
                 self.cluster.accepted(now, conn, peer, local);
             }
             Input::Accepted { conn, port: Port::Client, peer, local } => {
-                let server_links = usize::from(self.replication.link_is_up()) + self.bus_connections();
+                let server_links =
+                    usize::from(self.replication.link_is_up()) + self.bus_connections();
                 self.in_clients(now, out, |clients, cx| {
                     clients.accepted(conn, [peer, local], server_links, cx)
                 });

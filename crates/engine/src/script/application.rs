@@ -67,7 +67,8 @@ fn parse(words: &mut DirectiveArgs) -> Result<Arguments, ScriptError> {
             }
             Ok(())
         };
-        parse_option().map_err(|it| if it.is_empty() { format!("{word} needs a value") } else { it })?;
+        parse_option()
+            .map_err(|it| if it.is_empty() { format!("{word} needs a value") } else { it })?;
     }
     if 1 < workloads.len() + usize::from(has_lists) {
         return Err("use only one of set, incr, push, or keys and seed".into());

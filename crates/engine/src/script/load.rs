@@ -48,7 +48,8 @@ impl Runner {
         let line = "check".to_owned();
         let result = self.timeline_mut()?.act(Action::Type { client, line });
         result.map_err(|refusal| refusal.to_string())?;
-        let checked = self.report(client, |report| matches!(report, Report::Checked(_)), log_len)?;
+        let checked =
+            self.report(client, |report| matches!(report, Report::Checked(_)), log_len)?;
         Ok(format!("{written}{checked}"))
     }
 
@@ -62,12 +63,13 @@ impl Runner {
         let timeline = self.timeline_mut()?;
         let limit = timeline.now() + WAIT_TIMEOUT;
         loop {
-            let last_report = timeline.log()[since..].iter().rev().find_map(|entry| match &entry.kind {
-                EntryKind::Load(report) if entry.source == EntrySource::Client(client) => {
-                    Some(report)
-                }
-                _ => None,
-            });
+            let last_report =
+                timeline.log()[since..].iter().rev().find_map(|entry| match &entry.kind {
+                    EntryKind::Load(report) if entry.source == EntrySource::Client(client) => {
+                        Some(report)
+                    }
+                    _ => None,
+                });
             if let Some(report) = last_report.filter(|report| wanted(report)) {
                 return Ok(format!("{}\n", load_report(Lang::En, report)));
             }

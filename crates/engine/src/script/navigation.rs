@@ -42,7 +42,8 @@ impl Runner {
             };
             timeline.seek(next);
             let world = timeline.world();
-            let new_entries = timeline.log()[log_len..].iter().filter(|entry| entry.logged().is_none());
+            let new_entries =
+                timeline.log()[log_len..].iter().filter(|entry| entry.logged().is_none());
             let lines = new_entries.map(|entry| line(world, entry));
             let mut found = lines.filter(|text| wanted.iter().all(|w| text.contains(w.as_str())));
             if let Some(text) = found.next() {
@@ -99,8 +100,11 @@ impl Runner {
             let text = line(&world, entry);
             entry.logged().is_none() && wanted.iter().all(|word| text.contains(word.as_str()))
         };
-        let moved =
-            if forwards { timeline.next_event(is_match) } else { timeline.previous_event(is_match) };
+        let moved = if forwards {
+            timeline.next_event(is_match)
+        } else {
+            timeline.previous_event(is_match)
+        };
         let now = timeline.now();
         let entries = timeline.log().iter().filter(|entry| entry.at == now && is_match(entry));
         let text: String = entries.map(|entry| line(&world, entry) + "\n").collect();

@@ -27,7 +27,10 @@ impl PacketWait {
                 None => Action::DropPacket(info.id),
                 Some(span) => Action::DelayPacket(info.id, span),
             };
-            self.words.iter().all(|word| description.contains(word.as_str())).then_some((action, description))
+            self.words
+                .iter()
+                .all(|word| description.contains(word.as_str()))
+                .then_some((action, description))
         })
     }
 }

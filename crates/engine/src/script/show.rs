@@ -76,7 +76,8 @@ impl Runner {
         words.expect_end()?;
         let job = world.job_of(ix).ok_or_else(|| format!("{} ran no redis-cli", world.name(ix)))?;
         let mut text = String::new();
-        for entry in timeline.log().iter().filter(|entry| entry.source == EntrySource::Client(job)) {
+        for entry in timeline.log().iter().filter(|entry| entry.source == EntrySource::Client(job))
+        {
             match &entry.kind {
                 EntryKind::Output(output) => text += &String::from_utf8_lossy(&output.bytes),
                 EntryKind::Ended(code) => text += &format!("(exit code {code})\n"),
@@ -92,7 +93,8 @@ impl Runner {
         let ix = words.container(timeline.world())?;
         let wanted = words.rest();
         let mut out = String::new();
-        for entry in timeline.log().iter().filter(|entry| entry.source == EntrySource::Container(ix))
+        for entry in
+            timeline.log().iter().filter(|entry| entry.source == EntrySource::Container(ix))
         {
             let Some(line) = entry.logged().map(|line| line.format(entry.at)) else { continue };
             if wanted.is_empty() || wanted.iter().any(|word| line.contains(word.as_str())) {
@@ -180,7 +182,9 @@ fn truth_line(world: &World, ix: slotlab_common::model::ContainerIx) -> String {
     let epoch = cluster.current_epoch();
     let (known, offset) = (cluster.known_count(), node.replication().offset());
     let name = world.name(ix);
-    format!("{name} {state}, {role}, epoch {epoch}, offset {offset}, knows {known}, sees {cluster_state}\n")
+    format!(
+        "{name} {state}, {role}, epoch {epoch}, offset {offset}, knows {known}, sees {cluster_state}\n"
+    )
 }
 
 /// Formats a packet as one line.

@@ -38,7 +38,8 @@ pub fn summaries(world: &World, stories: &Stories, lang: Lang, chapters: bool) -
     }
     let diagnosis = Diagnosis::of(world);
     // While a failover is proceeding normally, its summary is enough and no diagnosis is added.
-    let is_failing_over = diagnosis.self_recovery == SelfRecovery::Yes && stories.all().any(is_in_progress);
+    let is_failing_over =
+        diagnosis.self_recovery == SelfRecovery::Yes && stories.all().any(is_in_progress);
     if present::has_failure(stories, &diagnosis, world.now()) && !is_failing_over {
         let causes = DiagnosisFormatter { lang, name: &name }.lines(&diagnosis);
         let status = present::ongoing_outage_text(&narrator, stories, world);

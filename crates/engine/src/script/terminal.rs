@@ -88,7 +88,8 @@ impl Runner {
         let argv = self.rest_with_ids(words)?;
         let timeline = self.timeline_mut()?;
         let log_len = timeline.log().len();
-        let result = timeline.act(Action::OpenClient { at, argv }).map_err(|why| why.to_string())?;
+        let result =
+            timeline.act(Action::OpenClient { at, argv }).map_err(|why| why.to_string())?;
         let client = result.client.ok_or("it is not a terminal")?;
         let printed = self.wait_for_prompt(client, log_len, PROMPT_TIMEOUT)?;
         if let Some(name) = name {
@@ -221,7 +222,8 @@ fn replace_placeholders(
     let mut out = String::new();
     let mut rest = word;
     while let Some((before, after)) = rest.split_once(prefix) {
-        let (content, remainder) = after.split_once('>').ok_or_else(|| format!("{prefix} without its >"))?;
+        let (content, remainder) =
+            after.split_once('>').ok_or_else(|| format!("{prefix} without its >"))?;
         out += before;
         out += &replace(content)?;
         rest = remainder;

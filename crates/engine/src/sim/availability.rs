@@ -297,7 +297,10 @@ impl World {
     }
 
     /// The servers that have lost a node ID which still owns slots, with that ID.
-    pub(crate) fn former_owners(&self, availability: &SlotAvailability) -> Vec<(ContainerIx, NodeId)> {
+    pub(crate) fn former_owners(
+        &self,
+        availability: &SlotAvailability,
+    ) -> Vec<(ContainerIx, NodeId)> {
         let unserved = || availability.spans.iter().filter(|span| span.owner.is_none());
         let former = self.stopped_claims.iter().filter(|(id, (ix, state))| {
             self.node_id(*ix) != Some(**id) && unserved().any(|it| state.slots.contains(it.first))
@@ -428,7 +431,9 @@ impl World {
         masters.arrange(Ord::cmp);
         masters.dedup();
         let needed = masters.len() / 2 + 1;
-        let is_running_node = |ix: &ContainerIx| match &self.spec.containers[usize::from(ix.0)].program {
+        let is_running_node = |ix: &ContainerIx| match &self.spec.containers[usize::from(ix.0)]
+            .program
+        {
             Program::Server(server) => server.config.cluster_enabled && self.node(*ix).is_some(),
             Program::Cli { .. } | Program::Shell(_) | Program::Other { .. } => false,
         };

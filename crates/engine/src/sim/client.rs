@@ -248,8 +248,10 @@ impl World {
     pub fn entry_address(&self, at: Place, node: ContainerIx) -> SocketAddrV4 {
         let local = self.local_address(node);
         let namespace_ix = self.spec.container(node).map(|container| container.namespace);
-        let namespace_ix = namespace_ix.filter(|namespace_ix| *namespace_ix != self.namespace_ref(at).namespace);
-        let Some(namespace) = namespace_ix.and_then(|ix| self.spec.namespaces.get(usize::from(ix.0)))
+        let namespace_ix =
+            namespace_ix.filter(|namespace_ix| *namespace_ix != self.namespace_ref(at).namespace);
+        let Some(namespace) =
+            namespace_ix.and_then(|ix| self.spec.namespaces.get(usize::from(ix.0)))
         else {
             return local;
         };

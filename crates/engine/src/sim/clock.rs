@@ -35,7 +35,8 @@ impl Clock {
     /// How many microseconds the clock is ahead of the true time `now`.
     #[cold]
     fn offset_at(self, now: Time) -> i64 {
-        let drift_us = i128::from(now.micros_since(self.since)) * i128::from(self.drift_ppm) / 1_000_000;
+        let drift_us =
+            i128::from(now.micros_since(self.since)) * i128::from(self.drift_ppm) / 1_000_000;
         self.ahead_us.saturating_add(i64::try_from(drift_us).unwrap_or(i64::MAX))
     }
     pub(super) fn with_change(self, now: Time, change: ClockChange) -> Clock {

@@ -181,7 +181,8 @@ impl Connections {
     #[inline]
     pub(in crate::sim) fn received_count(&self, conn: ConnId) -> u8 {
         let (block, page, slot) = locate(conn);
-        let counts = self.blocks.get(block).and_then(|entry| entry.as_ref()?.received_counts.as_ref());
+        let counts =
+            self.blocks.get(block).and_then(|entry| entry.as_ref()?.received_counts.as_ref());
         counts.map_or(0, |counts| counts[page * PAGE + slot])
     }
     pub(in crate::sim) fn count_received(&mut self, conn: ConnId) {
@@ -231,7 +232,10 @@ impl Connections {
         ConnId((self.next - 1) << 1)
     }
     /// The endpoints whose owner satisfies `predicate`, ordered by connection number.
-    pub(in crate::sim) fn ends(&self, mut predicate: impl FnMut(EndpointOwner) -> bool) -> Vec<ConnId> {
+    pub(in crate::sim) fn ends(
+        &self,
+        mut predicate: impl FnMut(EndpointOwner) -> bool,
+    ) -> Vec<ConnId> {
         let mut found = Vec::new();
         for (conn, connection) in self.iter() {
             for (side, &end) in connection.ends.iter().enumerate() {

@@ -108,7 +108,8 @@ impl World {
                 let was_running = self.was_already_running(ix);
                 let runtime = self.runtime_mut(ix);
                 runtime.state = RuntimeState::Loading;
-                let loading_us = if was_running { LOADING_US } else { 4000 + runtime.rng.below(8000) };
+                let loading_us =
+                    if was_running { LOADING_US } else { 4000 + runtime.rng.below(8000) };
                 self.event_queue.add(self.now.plus_micros(loading_us), Event::Ready(pid));
             }
             Program::Cli { sleep, .. } => {
@@ -189,7 +190,8 @@ impl World {
         if self.runtime(ix).incarnation != pid.incarnation || !self.runtime(ix).is_up() {
             return None;
         }
-        let old_state = std::mem::replace(&mut self.runtime_mut(ix).state, RuntimeState::Exited(code));
+        let old_state =
+            std::mem::replace(&mut self.runtime_mut(ix).state, RuntimeState::Exited(code));
         if let (RuntimeState::Serving(process), Some(server)) = (&old_state, self.server(ix)) {
             let disk = server.disk.clone();
             self.disks.insert(disk, process.node.disk());

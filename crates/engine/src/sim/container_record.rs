@@ -53,7 +53,9 @@ impl ContainerRecord {
             match &entry.kind {
                 EntryKind::Logged(line) => lines
                     .extend(line.format(entry.at).lines().map(|line| (entry.at, line.to_owned()))),
-                EntryKind::Output(output) => partial_line += &String::from_utf8_lossy(&output.bytes),
+                EntryKind::Output(output) => {
+                    partial_line += &String::from_utf8_lossy(&output.bytes)
+                }
                 _ => {}
             }
             while let Some((line, rest)) = partial_line.split_once('\n') {

@@ -15,7 +15,10 @@ use slotlab_common::primitives::Rng;
 use std::sync::Arc;
 
 fn named(spec: &Spec, name: &str) -> Option<ContainerIx> {
-    spec.containers.iter().position(|container| container.name == name).map(|ix| ContainerIx(ix as u16))
+    spec.containers
+        .iter()
+        .position(|container| container.name == name)
+        .map(|ix| ContainerIx(ix as u16))
 }
 
 fn namespace<'a>(spec: &'a Spec, container: &Container) -> Option<&'a Namespace> {
@@ -113,7 +116,9 @@ impl World {
         for is_owner_pass in [true, false] {
             for (&ix, &target) in defined.iter().zip(&targets) {
                 let container = &new.containers[usize::from(ix.0)];
-                if is_owner_pass == (namespace(new, container).and_then(|space| space.owner) == Some(ix)) {
+                if is_owner_pass
+                    == (namespace(new, container).and_then(|space| space.owner) == Some(ix))
+                {
                     define(&mut spec, new, container, target, self.network.host);
                 }
             }
@@ -193,8 +198,13 @@ fn define(spec: &mut Spec, new: &Spec, source: &Container, target: ContainerIx, 
         .filter_map(|it| Some(Dependency { container: translate(spec, it.container)?, ..*it }))
         .collect();
     let parent = source.parent.and_then(|ix| translate(spec, ix));
-    let mut container =
-        Container { namespace: namespace_ix, depends_on, parent, starts_stopped: false, ..source.clone() };
+    let mut container = Container {
+        namespace: namespace_ix,
+        depends_on,
+        parent,
+        starts_stopped: false,
+        ..source.clone()
+    };
     if let Program::Server(server) = &mut container.program {
         let is_taken =
             |id| spec.servers().any(|(ix, other)| ix != target && other.node_id == Some(id));

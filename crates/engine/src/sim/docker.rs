@@ -192,8 +192,9 @@ impl ComposeUp {
     /// After `ix` has started, marks as `Waiting` the containers that its dependents need to become healthy or to
     /// complete.
     fn wait_for_dependencies(&mut self, spec: &Spec, ix: ContainerIx, at: Time) {
-        let is_dependent =
-            |dependent: &&Container| dependent.depends_on.iter().any(|dependency| dependency.container == ix);
+        let is_dependent = |dependent: &&Container| {
+            dependent.depends_on.iter().any(|dependency| dependency.container == ix)
+        };
         for dependent in spec.containers.iter().filter(is_dependent) {
             let has_started = |on: ContainerIx| self.started.get(usize::from(on.0)) == Some(&true);
             if !dependent.depends_on.iter().all(|dependency| has_started(dependency.container)) {
@@ -251,7 +252,11 @@ pub fn start_error(event: ContainerEvent) -> Option<String> {
 }
 
 /// Whether any container depends on `ix` with a condition that satisfies `predicate`.
-fn is_awaited(spec: &Spec, ix: ContainerIx, predicate: impl Fn(DependencyCondition) -> bool) -> bool {
+fn is_awaited(
+    spec: &Spec,
+    ix: ContainerIx,
+    predicate: impl Fn(DependencyCondition) -> bool,
+) -> bool {
     let mut dependencies = spec.containers.iter().flat_map(|container| &container.depends_on);
     dependencies.any(|dependency| dependency.container == ix && predicate(dependency.condition))
 }

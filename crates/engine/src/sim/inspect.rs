@@ -42,6 +42,8 @@ pub enum ContainerState {
 pub enum AwaitedInput {
     /// A command of `redis-cli`, or the rest of a shell's command.
     Command,
+    /// A command of a shell inside a container.
+    ShellCommand,
     /// The `yes` that accepts what `redis-cli --cluster` proposes.
     Confirmation,
     /// Any other input, such as the answer to a question.

@@ -38,7 +38,8 @@ impl World {
             return;
         }
         let mut addresses = declared.addresses.clone();
-        for (net, ip) in addresses.iter_mut().filter(|(net, _)| declared.dynamic_networks.contains(net))
+        for (net, ip) in
+            addresses.iter_mut().filter(|(net, _)| declared.dynamic_networks.contains(net))
         {
             let Some(network) = self.spec.networks.get(usize::from(net.0)) else { continue };
             let taken = self.used_addresses_in(*net, namespace);

@@ -83,7 +83,8 @@ impl World {
         let mut pairs = Vec::with_capacity(running.len());
         for other in running.into_iter().filter(|other| *other != ix) {
             let (out, back) = (restore.number(ix, other), restore.number(other, ix));
-            let exists = self.connections.get(out).is_some() || self.connections.get(back).is_some();
+            let exists =
+                self.connections.get(out).is_some() || self.connections.get(back).is_some();
             if !exists {
                 for (from, to, conn) in [(ix, other, out), (other, ix, back)] {
                     if let Some(connection) = self.restored_connection(from, to, conn) {
@@ -142,7 +143,9 @@ impl World {
     /// Collects a server's links with the peer `peer_ix`. `out` is the connection that the server opened, `back` the one
     /// that the peer opened.
     fn pair(&self, peer_ix: ContainerIx, out: ConnId, back: ConnId) -> Option<Pair> {
-        let ends = |connection: &Connection| [connection.peer_addr, connection.acceptor_addr].map(SocketAddr::V4);
+        let ends = |connection: &Connection| {
+            [connection.peer_addr, connection.acceptor_addr].map(SocketAddr::V4)
+        };
         Some(Pair {
             peer: self.runtime(peer_ix).node_id?,
             outbound: self.connections.get(out).map(|_| out),

@@ -125,7 +125,9 @@ impl World {
         let namespace_ix = self.spec.containers[usize::from(ix.0)].namespace;
         let is_own = |ip: Ipv4Addr| {
             let mut holders = self.network.address_index.get(&ip).into_iter().flatten();
-            ip.is_loopback() || config.bind.contains(&ip.into()) || holders.any(|it| it.1 == namespace_ix)
+            ip.is_loopback()
+                || config.bind.contains(&ip.into())
+                || holders.any(|it| it.1 == namespace_ix)
         };
         config.announce_ip.as_ref().is_some_and(|text| !text.parse().is_ok_and(is_own))
     }
@@ -165,10 +167,14 @@ impl World {
             return Err(Refusal::AddressUnavailable(ix));
         }
         let servers = self.spec.servers().map(|(other, _)| other);
-        let sharers: Vec<ContainerIx> =
-            servers.filter(|other| *other != ix && container(*other).namespace == namespace_ix).collect();
-        let addresses =
-            self.spec.namespaces.get(usize::from(namespace_ix.0)).map_or(&[][..], |it| &it.addresses);
+        let sharers: Vec<ContainerIx> = servers
+            .filter(|other| *other != ix && container(*other).namespace == namespace_ix)
+            .collect();
+        let addresses = self
+            .spec
+            .namespaces
+            .get(usize::from(namespace_ix.0))
+            .map_or(&[][..], |it| &it.addresses);
         if sharers.is_empty() && !addresses.is_empty() {
             return Ok(Method::Renumber);
         }

@@ -97,9 +97,9 @@ impl World {
             let is_peer_gone = match connection.ends[1 - own_side] {
                 EndpointOwner::Unowned => true,
                 EndpointOwner::Process(pid) => machine.contains(&pid.ix),
-                EndpointOwner::Client(_) => {
-                    machine.iter().any(|&ix| connection.places[1 - own_side] == Place::Container(ix))
-                }
+                EndpointOwner::Client(_) => machine
+                    .iter()
+                    .any(|&ix| connection.places[1 - own_side] == Place::Container(ix)),
             };
             if is_peer_gone {
                 self.remove_connection(conn);

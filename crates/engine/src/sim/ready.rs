@@ -50,7 +50,8 @@ impl World {
         seed: Seed,
     ) -> World {
         let first_slot_of = |n: u16| u32::from(Slot::COUNT) * u32::from(n) / u32::from(masters);
-        let ranges: Vec<_> = (0..masters).map(|n| (first_slot_of(n), first_slot_of(n + 1) - 1)).collect();
+        let ranges: Vec<_> =
+            (0..masters).map(|n| (first_slot_of(n), first_slot_of(n + 1) - 1)).collect();
         let count = masters + replicas;
         let addresses: Vec<_> = (0..count).map(|n| (Ipv4Addr::LOCALHOST, first_port + n)).collect();
         let mut spec = Spec::loopback(start, config, &addresses);

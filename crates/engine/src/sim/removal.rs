@@ -61,7 +61,8 @@ impl World {
     fn lose_own_files(&mut self, ix: ContainerIx, volumes: bool) {
         let container = &self.spec.containers[usize::from(ix.0)];
         let is_deleted = container.has_own_disk() || volumes && container.volume().is_some();
-        if let Some(disk) = self.server(ix).map(|server| server.disk.clone()).filter(|_| is_deleted) {
+        if let Some(disk) = self.server(ix).map(|server| server.disk.clone()).filter(|_| is_deleted)
+        {
             self.disks.remove(&disk);
             self.runtime_mut(ix).has_lost_id = true;
         }
@@ -78,8 +79,8 @@ impl World {
         let remaining = self.stopped_claims.iter().filter(|(_, (ix, _))| !has_no_files(*ix));
         let remaining = remaining.map(|(id, claim)| (*id, claim.clone())).gather();
         // Node IDs pinned from an article apply again when its project starts from scratch.
-        let restores_ids =
-            CreatePins::of(&self.spec).is_pinned() && self.spec.servers().all(|(ix, _)| has_no_files(ix));
+        let restores_ids = CreatePins::of(&self.spec).is_pinned()
+            && self.spec.servers().all(|(ix, _)| has_no_files(ix));
         if restores_ids {
             let servers: Vec<_> = self.spec.servers().map(|(ix, _)| ix).collect();
             servers.into_iter().for_each(|ix| self.runtime_mut(ix).has_lost_id = false);

@@ -125,7 +125,8 @@ impl World {
     }
 
     fn route_from_bridge(&self, here: NamespaceRef, to: SocketAddrV4) -> NetworkRoute {
-        let addresses = self.namespace(here.namespace).map(|ns| ns.addresses.as_slice()).unwrap_or(&[]);
+        let addresses =
+            self.namespace(here.namespace).map(|ns| ns.addresses.as_slice()).unwrap_or(&[]);
         for &(net, own_ip) in addresses {
             let network = &self.spec.networks[usize::from(net.0)];
             if network.gateway == *to.ip() {
@@ -140,7 +141,9 @@ impl World {
             };
         }
         if self.is_host(*to.ip()) {
-            addresses.first().map_or(NetworkRoute::NoRoute, |&(_, own_ip)| self.route_to_host(to, own_ip))
+            addresses
+                .first()
+                .map_or(NetworkRoute::NoRoute, |&(_, own_ip)| self.route_to_host(to, own_ip))
         } else {
             NetworkRoute::Dropped
         }
@@ -265,7 +268,9 @@ impl World {
         {
             return vec![ip];
         }
-        let Some(own_namespace) = self.namespace(here.namespace).filter(|_| self.is_connected(here)) else {
+        let Some(own_namespace) =
+            self.namespace(here.namespace).filter(|_| self.is_connected(here))
+        else {
             return Vec::new();
         };
         if name == "host.docker.internal" {
@@ -280,7 +285,9 @@ impl World {
             if !self.network.namespaces[ix].up || !namespace.names.iter().any(|n| n == name) {
                 return None;
             }
-            let is_shared = |(net, _): &&(_, _)| own_namespace.addresses.iter().any(|(own_net, _)| own_net == net);
+            let is_shared = |(net, _): &&(_, _)| {
+                own_namespace.addresses.iter().any(|(own_net, _)| own_net == net)
+            };
             namespace.addresses.iter().find(is_shared).map(|(_, ip)| *ip)
         };
         self.spec.namespaces.iter().enumerate().filter_map(address).collect()

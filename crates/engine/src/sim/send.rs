@@ -80,7 +80,8 @@ impl World {
             return None;
         }
         let latency_us = if path.has_latency { draw_latency(*latency, rng) } else { 0 };
-        let arrives_at = timing.ordered_arrival(path.to, self.now.plus_micros(latency_us + after_us));
+        let arrives_at =
+            timing.ordered_arrival(path.to, self.now.plus_micros(latency_us + after_us));
         if path.is_nagled {
             (timing.written, timing.is_unanswered, timing.round) = (arrives_at, true, self.rounds);
         }

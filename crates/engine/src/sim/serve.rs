@@ -128,7 +128,8 @@ impl World {
         if !conf.is_some_and(|conf| Arc::ptr_eq(shared, conf)) {
             return None;
         }
-        let parsed = self.shared_conf.get_or_insert_with(|| read_common(shared).map(Arc::new)).clone();
+        let parsed =
+            self.shared_conf.get_or_insert_with(|| read_common(shared).map(Arc::new)).clone();
         Some(FoundConf { conf: parsed.filter(|conf| conf.has(&me))?, me })
     }
 

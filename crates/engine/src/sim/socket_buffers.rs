@@ -282,7 +282,8 @@ impl World {
         let corked = self.network.corked.get(&to).into_iter().flatten();
         let corked: u64 = corked.map(|(_, payload, _)| buffered_len(payload)).sum();
         let unread = self.socket_buffers.unread.get(&to).copied().unwrap_or_default();
-        let partial = self.socket_buffers.blocked_writes.get(&to).map_or(0, |waiting| waiting.written);
+        let partial =
+            self.socket_buffers.blocked_writes.get(&to).map_or(0, |waiting| waiting.written);
         held + partial + (corked + in_flight + unread).saturating_sub(sizes.window)
     }
 

@@ -284,8 +284,7 @@ impl World {
         if let Some(connection) = self.connections.get_mut(to) {
             connection.held[side(to)] = true;
         }
-        let held =
-            RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [unsent].into() };
+        let held = RetransmitQueue { since: self.now, attempt: 0, one_way, queue: [unsent].into() };
         self.network.retransmit_queues.insert(to, held);
         self.event_queue.add(self.now.plus_micros(retry_us), Event::Retransmit { to, attempt: 0 });
     }
@@ -356,7 +355,13 @@ impl World {
         self.network.retransmit_queues.remove(&to).map(|held| held.queue.into()).unwrap_or_default()
     }
 
-    fn schedule_retransmit(&mut self, to: ConnId, attempt: u32, is_handshake: bool, log: &mut dyn Log) {
+    fn schedule_retransmit(
+        &mut self,
+        to: ConnId,
+        attempt: u32,
+        is_handshake: bool,
+        log: &mut dyn Log,
+    ) {
         let (first_us, max_attempts) = if is_handshake {
             (FIRST_SYN_RETRY_US, MAX_SYN_RETRIES)
         } else {

@@ -22,15 +22,16 @@ impl World {
         let is_top_level =
             |ix: &ContainerIx| spec.container(*ix).is_some_and(|it| it.parent.is_none());
         for ix in self.container_ixs().filter(is_top_level) {
-            created_at = created_at.plus_micros(if is_host_only && spec.shared_nodes_conf.is_some() {
-                // Servers that were already running start at the same instant (see `link_restore`). With Compose they
-                // start together anyway.
-                0
-            } else if is_host_only {
-                1000 + rng.below(9000)
-            } else {
-                20_000 + rng.below(60_000)
-            });
+            created_at =
+                created_at.plus_micros(if is_host_only && spec.shared_nodes_conf.is_some() {
+                    // Servers that were already running start at the same instant (see `link_restore`). With Compose they
+                    // start together anyway.
+                    0
+                } else if is_host_only {
+                    1000 + rng.below(9000)
+                } else {
+                    20_000 + rng.below(60_000)
+                });
             self.event_queue.add(created_at, Event::Create { ix });
         }
         if !is_host_only {

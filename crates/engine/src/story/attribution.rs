@@ -27,10 +27,12 @@ impl Stories {
             self.next_change = next;
             let Some(write) = history.get(change.operation) else { continue };
             let Some(cause) = self.cause_of(&change, write) else { continue };
-            let (failed_node, began, also_failed) = (cause.node, cause.began, cause.also_failed.clone());
+            let (failed_node, began, also_failed) =
+                (cause.node, cause.began, cause.also_failed.clone());
             let is_same_incident = |story: &&mut Arc<Story>| {
                 story.began == began
-                    && (story.node == failed_node || also_failed.contains(&story.node) && !story.slots.is_empty())
+                    && (story.node == failed_node
+                        || also_failed.contains(&story.node) && !story.slots.is_empty())
             };
             for story in self.list.iter_mut().filter(is_same_incident) {
                 Arc::make_mut(story).count(&change, write);
@@ -73,10 +75,16 @@ impl Stories {
                 };
                 latest_story(&|story| story.has_slot(slot) && story.blocked_slot_write(sent_at))
                     .or_else(|| latest_story(&|story| story.blocked_other_write(sent_at)))
-                    .or_else(|| latest_story(&|story| story.is_active_at(sent_at) && is_about_node(story)))
-                    .or_else(|| latest_story(&|story| story.is_active_at(sent_at) && affects_others(story)))
                     .or_else(|| {
-                        latest_story(&|story| error == Some("CLUSTERDOWN") && story.may_be_flagged(sent_at))
+                        latest_story(&|story| story.is_active_at(sent_at) && is_about_node(story))
+                    })
+                    .or_else(|| {
+                        latest_story(&|story| story.is_active_at(sent_at) && affects_others(story))
+                    })
+                    .or_else(|| {
+                        latest_story(&|story| {
+                            error == Some("CLUSTERDOWN") && story.may_be_flagged(sent_at)
+                        })
                     })
                     .or_else(|| latest_story(&is_about_node))
             }

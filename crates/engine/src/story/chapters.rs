@@ -124,7 +124,9 @@ fn consequence_ids(story: &Story, chapter: &Chapter) -> Vec<&'static str> {
         {
             vec!["chapter-still-writes"]
         }
-        ChapterKind::Unresponsive | ChapterKind::Suspected if is_cluster_down => vec!["story-all-refused"],
+        ChapterKind::Unresponsive | ChapterKind::Suspected if is_cluster_down => {
+            vec!["story-all-refused"]
+        }
         ChapterKind::Returned if took_over && !story.agreeing_masters.is_empty() => {
             vec!["chapter-still-fail"]
         }

@@ -98,7 +98,9 @@ impl Story {
         let (next, next_delay) = delays.min_by_key(|(_, delay)| delay.due_at())?;
         Some(match next_delay.offset < own_delay.offset {
             true => ElectionReason::HigherOffset(own_delay, next, next_delay),
-            false if next_delay.delay < own_delay.delay => ElectionReason::EarlierStart(own_delay, next, next_delay),
+            false if next_delay.delay < own_delay.delay => {
+                ElectionReason::EarlierStart(own_delay, next, next_delay)
+            }
             false => ElectionReason::ShorterDelay(own_delay, next, next_delay),
         })
     }

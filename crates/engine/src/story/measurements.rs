@@ -85,7 +85,10 @@ impl Story {
             let mut to = outage.to.unwrap_or(now);
             // Once its own slots are served, the cluster is not entirely down, although other masters may still refuse
             // for a while.
-            let slots_back = self.outage.and_then(|slots_back| slots_back.to).filter(|served| outage.from < *served);
+            let slots_back = self
+                .outage
+                .and_then(|slots_back| slots_back.to)
+                .filter(|served| outage.from < *served);
             if let (Metric::ClusterDowntime, Some(served)) = (metric, slots_back) {
                 to = to.min(served);
             }

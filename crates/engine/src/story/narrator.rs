@@ -194,10 +194,13 @@ impl Narrator<'_> {
 
 /// How long the elected replica waited before it asked for votes, as a selector of its message.
 fn election_delay(story: &Story) -> &'static str {
-    let scheduled = story
-        .winning_election()
-        .and_then(|election| election.election_delay.filter(|scheduled| !scheduled.was_skipped(election.at)));
-    match scheduled.filter(|scheduled| !story.is_forced_at(scheduled.since)).map(|scheduled| scheduled.delay) {
+    let scheduled = story.winning_election().and_then(|election| {
+        election.election_delay.filter(|scheduled| !scheduled.was_skipped(election.at))
+    });
+    match scheduled
+        .filter(|scheduled| !story.is_forced_at(scheduled.since))
+        .map(|scheduled| scheduled.delay)
+    {
         None | Some(0) => "immediate",
         Some(500..=1000) => "usual",
         Some(_) => "other",

@@ -24,7 +24,8 @@ impl Story {
             availability.spans.iter().partition(is_affected);
         let is_served = |span: &&SlotSpan| span.status == SlotStatus::Served;
         let are_served = own_spans.iter().all(is_served);
-        let refuses = |span: &&SlotSpan| is_down(span.status) && !availability.is_cut_off(span.owner);
+        let refuses =
+            |span: &&SlotSpan| is_down(span.status) && !availability.is_cut_off(span.owner);
         // A cluster-wide outage begins when no other slot is served, and ends when no master refuses any more. If
         // clients cannot reach the other masters at all, none refuses, but that also counts as down.
         let is_cluster_down = self.cluster_outage.is_some_and(|down| down.to.is_none());

@@ -58,7 +58,8 @@ impl Stories {
     /// shared power loss or partition, gets no story of its own.
     pub fn visible(&self) -> impl Iterator<Item = (usize, &Story)> {
         let is_shown = |(_, story): &(usize, &Story)| {
-            let is_simultaneous_master = |other: &Story| other.began == story.began && !other.slots.is_empty();
+            let is_simultaneous_master =
+                |other: &Story| other.began == story.began && !other.slots.is_empty();
             !story.slots.is_empty() || !self.all().any(is_simultaneous_master)
         };
         self.all().enumerate().filter(is_shown)
@@ -97,7 +98,8 @@ impl Stories {
         let mut entries = log[first_unread..].iter().peekable();
         let last_read = self.last_sample.clone();
         let first = last_read.as_ref().map_or(0, |last| samples.partition_point(|s| s.0 < last.0));
-        for sample in samples[first..].iter().filter(|sample| last_read.as_deref() != Some(*sample)) {
+        for sample in samples[first..].iter().filter(|sample| last_read.as_deref() != Some(*sample))
+        {
             while let Some(entry) = entries.next_if(|entry| entry.at <= sample.0) {
                 self.read_entry(world, history, entry);
             }
@@ -188,7 +190,8 @@ impl Stories {
     /// announced address stays.
     #[inline(never)]
     fn note_new_addresses(&mut self, world: &World, nodes: &[ContainerIx]) {
-        let latest = self.last_sample.as_ref().map(|latest| &latest.1).or(self.first_sample.as_deref());
+        let latest =
+            self.last_sample.as_ref().map(|latest| &latest.1).or(self.first_sample.as_deref());
         let masters = latest.map(SlotAvailability::owners).unwrap_or_default();
         let is_member = |ix: &ContainerIx| {
             let server = self.servers.get(*ix);
@@ -304,8 +307,7 @@ impl Stories {
             }
             ServerEvent::Pfail { peer } => {
                 if let Some(peer) = container_of(peer).filter(|_| self.servers.is_active(ix)) {
-                    let timeout =
-                        config(world, ix).map_or(Millis(0), |it| it.cluster_node_timeout);
+                    let timeout = config(world, ix).map_or(Millis(0), |it| it.cluster_node_timeout);
                     let EntryRef { at, entry } = cause;
                     self.note_pfail(peer, Suspicion { by: ix, at, entry, timeout });
                 }

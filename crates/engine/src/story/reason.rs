@@ -72,7 +72,9 @@ impl Narrator<'_> {
         let description = self.text(id, &args);
         let delay = match election.election_delay {
             Some(scheduled) if scheduled.was_skipped(election.at) => "won-without-delay",
-            Some(scheduled) if scheduled.is_ranked && scheduled.offset == 0 => "won-with-empty-stream",
+            Some(scheduled) if scheduled.is_ranked && scheduled.offset == 0 => {
+                "won-with-empty-stream"
+            }
             _ => return description,
         };
         format!("{description} {}", self.text(delay, &[]))
@@ -85,7 +87,9 @@ impl Narrator<'_> {
         let mut reasons: Vec<(Why, Vec<ContainerIx>)> = Vec::new();
         let voters = story.voters();
         let elections = story.elections.iter().filter(|election| election.candidate == candidate);
-        for Ballot { voter, denial, voted_for, .. } in elections.flat_map(|election| &election.ballots) {
+        for Ballot { voter, denial, voted_for, .. } in
+            elections.flat_map(|election| &election.ballots)
+        {
             let Some(why) = denial.map(|denial| (denial, *voted_for)) else { continue };
             // A master without slots has no vote, so its refusal is not mentioned.
             if why.0 == Denial::NoSlots || voted_for.is_none() && voters.contains(voter) {
@@ -122,5 +126,9 @@ fn numbers(
     [delay, rank, offset]: [&'static str; 3],
     scheduled: ElectionDelay,
 ) -> [(&'static str, Arg); 3] {
-    [(delay, scheduled.delay.into()), (rank, u64::from(scheduled.rank).into()), (offset, scheduled.offset.into())]
+    [
+        (delay, scheduled.delay.into()),
+        (rank, u64::from(scheduled.rank).into()),
+        (offset, scheduled.offset.into()),
+    ]
 }

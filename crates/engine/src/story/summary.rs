@@ -70,12 +70,7 @@ impl Narrator<'_> {
         }
         if let Some(at) = story.request_timed_out {
             let args = [("at", self.moment(at).into())];
-            self.append_message(
-                &mut pieces,
-                "story-request-timed-out",
-                &args,
-                &[("at", Some(at))],
-            );
+            self.append_message(&mut pieces, "story-request-timed-out", &args, &[("at", Some(at))]);
         }
         pieces
     }

@@ -31,7 +31,8 @@ impl Stories {
     /// Starts a story for a server's fault, if it is a master with slots or a replica, and no story of it is in
     /// progress.
     pub(super) fn begin(&mut self, node: ContainerIx, fault: Fault, cause: EntryRef) {
-        let sample = self.last_sample.as_ref().map(|sample| &sample.1).or(self.first_sample.as_deref());
+        let sample =
+            self.last_sample.as_ref().map(|sample| &sample.1).or(self.first_sample.as_deref());
         let slots = sample.map(|sample| slots_of(sample, node)).unwrap_or_default();
         let masters = sample.map_or(0, |sample| sample.owners().len() as u32);
         let has_role = !slots.is_empty() || self.servers.get(node).master.is_some();
@@ -52,7 +53,8 @@ impl Stories {
         } else {
             ChapterKind::Unresponsive
         };
-        let is_writing = self.last_write.is_some_and(|at| cause.at.micros_since(at) < RECENT_WRITE_US);
+        let is_writing =
+            self.last_write.is_some_and(|at| cause.at.micros_since(at) < RECENT_WRITE_US);
         self.list.push(Arc::new(Story {
             node,
             also_failed,
@@ -240,7 +242,8 @@ impl Stories {
         cause: EntryRef,
     ) {
         let rule_change = self.last_rule_change.filter(|(at, _)| *at == cause.at);
-        let cause = EntryRef { entry: rule_change.map_or(cause.entry, |(_, entry)| entry), ..cause };
+        let cause =
+            EntryRef { entry: rule_change.map_or(cause.entry, |(_, entry)| entry), ..cause };
         self.servers.cut_off = availability.cut_off.clone();
         let was_cut_off = before.map_or(&[][..], |(_, availability)| &availability.cut_off);
         for &ix in availability.cut_off.iter().filter(|ix| !was_cut_off.contains(ix)) {
@@ -268,7 +271,10 @@ impl Stories {
         for story in &mut self.list {
             let last = story.chapters.last().map(|chapter| (chapter.kind, chapter.at));
             if last == Some((ChapterKind::Returned, now))
-                && story.slots.first().is_some_and(|(slot, _)| availability.of(*slot).owner.is_none())
+                && story
+                    .slots
+                    .first()
+                    .is_some_and(|(slot, _)| availability.of(*slot).owner.is_none())
             {
                 Arc::make_mut(story).chapters.pop();
             }
@@ -305,7 +311,10 @@ impl Stories {
                 }
                 Some(SlotStatus::Served | SlotStatus::Refused(_)) => {
                     let unlogged_faults = [Fault::Unreachable, Fault::Unresponsive];
-                    if self.open_story(owner).is_some_and(|story| unlogged_faults.contains(&story.fault)) {
+                    if self
+                        .open_story(owner)
+                        .is_some_and(|story| unlogged_faults.contains(&story.fault))
+                    {
                         self.note_return(owner, cause);
                     }
                 }

@@ -91,7 +91,9 @@ impl Stories {
     ) {
         let last_vote = self.servers.get(voter).last_vote;
         let voted_for = match denial {
-            Some(Denial::AlreadyVoted { epoch }) => last_vote.filter(|(vote_epoch, _)| *vote_epoch == epoch.0),
+            Some(Denial::AlreadyVoted { epoch }) => {
+                last_vote.filter(|(vote_epoch, _)| *vote_epoch == epoch.0)
+            }
             _ => None,
         };
         let voted_for = voted_for.map(|(_, other)| other);

@@ -87,12 +87,20 @@ impl BranchState {
 
     /// A branch that shares this one's past, but only its first `applied_count` actions. Other events at the time `at` are
     /// logged again when it is replayed.
-    pub(super) fn fork_before(&self, from: BranchId, at: Time, applied_count: usize) -> BranchState {
+    pub(super) fn fork_before(
+        &self,
+        from: BranchId,
+        at: Time,
+        applied_count: usize,
+    ) -> BranchState {
         let origin = self.origin();
         let mut branch = if origin.world.now() < at {
             self.fork(from, Time(at.0 - 1), applied_count)
         } else {
-            BranchState { actions: self.actions[..applied_count].to_vec(), ..BranchState::new(origin) }
+            BranchState {
+                actions: self.actions[..applied_count].to_vec(),
+                ..BranchState::new(origin)
+            }
         };
         branch.forked_from = Some((from, at));
         // Replay resumes from the last snapshot, so availability is sampled again from there.
@@ -118,8 +126,9 @@ impl BranchState {
         let last = self.log.last().map(|entry| entry.id);
         self.log.extend(new_entries.entries.into_iter().filter(|entry| last < Some(entry.id)));
         let last = self.external_replies.last().map(|reply| reply.seq);
-        self.external_replies
-            .extend(new_entries.external_replies.into_iter().filter(|reply| last < Some(reply.seq)));
+        self.external_replies.extend(
+            new_entries.external_replies.into_iter().filter(|reply| last < Some(reply.seq)),
+        );
         if 2 * MAX_EXTERNAL_REPLIES < self.external_replies.len() {
             self.external_replies.drain(..self.external_replies.len() - MAX_EXTERNAL_REPLIES);
         }
@@ -133,8 +142,7 @@ impl BranchState {
         if to < now || now < nearest.world.now() {
             *point = BranchPoint::clone(nearest);
         }
-        while let Some((at, action)) = self.actions.get(point.applied).filter(|(at, _)| *at <= to)
-        {
+        while let Some((at, action)) = self.actions.get(point.applied).filter(|(at, _)| *at <= to) {
             let (at, action) = (*at, action.clone());
             self.run(point, at);
             let mut new_entries = NewEntries::default();
@@ -165,7 +173,8 @@ impl BranchState {
         loop {
             let next = self.next_snapshot(point);
             // A snapshot is taken only after all events due at its time have been handled.
-            let is_mid_instant = |world: &World| world.next_event_time().is_some_and(|at| at <= world.now());
+            let is_mid_instant =
+                |world: &World| world.next_event_time().is_some_and(|at| at <= world.now());
             while point.world.events_handled() < next || is_mid_instant(&point.world) {
                 if *events == 0 {
                     self.append_new(new_entries);

@@ -81,7 +81,9 @@ impl Branches {
         let first = is_listed.get_mut(self.current).map(|is_listed| *is_listed = true);
         let others = self.others.iter().all(|branch| {
             is_listed.get(branch.base) == Some(&true)
-                && is_listed.get_mut(branch.number).is_some_and(|is_listed| !std::mem::replace(is_listed, true))
+                && is_listed
+                    .get_mut(branch.number)
+                    .is_some_and(|is_listed| !std::mem::replace(is_listed, true))
         });
         let has_older_parent = |(branch_id, from): (usize, &Option<(usize, u64)>)| match from {
             Some((from, _)) => *from < branch_id,
@@ -146,7 +148,8 @@ impl Timeline {
         let is_shared = |(a, b): &(&(Time, Action), &(Time, Action))| a == b && a.0 < until;
         let shared = branch.actions.iter().zip(&other.actions).take_while(is_shared).count();
         let since = |at: Time| at.micros_since(self.origin());
-        let own_actions = branch.actions[shared..].iter().map(|(at, action)| (since(*at), action.clone()));
+        let own_actions =
+            branch.actions[shared..].iter().map(|(at, action)| (since(*at), action.clone()));
         Branch {
             number: id.0,
             base: base.0,

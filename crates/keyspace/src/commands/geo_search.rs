@@ -200,7 +200,9 @@ impl SearchArgs {
                 self.store_distance = name == "storedist";
                 return Ok(rest);
             }
-            _ if variant.is_geosearch() => return self.parse_search_area(db, source, exists, words),
+            _ if variant.is_geosearch() => {
+                return self.parse_search_area(db, source, exists, words);
+            }
             _ => return Err(CommandError::Syntax),
         }
         Ok(rest)

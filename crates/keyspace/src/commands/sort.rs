@@ -187,9 +187,9 @@ fn sort(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
         }
     };
     match &options.store {
-        None => {
-            Ok(Reply::Array(results.into_iter().map(|t| t.map_or(Reply::Nil, Reply::Bulk)).collect()))
-        }
+        None => Ok(Reply::Array(
+            results.into_iter().map(|t| t.map_or(Reply::Nil, Reply::Bulk)).collect(),
+        )),
         Some(target) => Ok(store(db, target, results)),
     }
 }

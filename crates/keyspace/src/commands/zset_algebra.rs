@@ -217,7 +217,8 @@ impl CombineArgs {
         for source in &self.sources {
             for (member, score) in &source.rows {
                 let score = zero_if_nan(source.weight * score);
-                let total = scores.get(member).map_or(score, |&total| self.aggregate.of(total, score));
+                let total =
+                    scores.get(member).map_or(score, |&total| self.aggregate.of(total, score));
                 scores.insert(member, total);
             }
         }
@@ -240,7 +241,8 @@ impl CombineArgs {
     fn difference(&self) -> Zset {
         let Some((first, others)) = self.sources.split_first() else { return Zset::default() };
         let others: Vec<BTreeMap<&Bytes, f64>> = others.iter().map(Source::index).collect();
-        let is_only_in_first = |member: &Bytes| !others.iter().any(|scores| scores.contains_key(member));
+        let is_only_in_first =
+            |member: &Bytes| !others.iter().any(|scores| scores.contains_key(member));
         let rows = first.rows.iter().filter(|(member, _)| is_only_in_first(member));
         zset(rows.map(|(member, score)| (member, *score)))
     }

@@ -175,7 +175,8 @@ impl RangeOptions {
         by: RangeKind,
         reversed: bool,
     ) -> Result<RangeOptions, CommandError> {
-        let (is_generic, is_store) = (name == "zrange" || name == "zrangestore", name == "zrangestore");
+        let (is_generic, is_store) =
+            (name == "zrange" || name == "zrangestore", name == "zrangestore");
         let mut opts = RangeOptions { by, reversed, with_scores: false, offset: 0, count: -1 };
         let mut words = words.iter();
         while let Some(word) = words.next() {

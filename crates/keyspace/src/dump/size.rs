@@ -201,11 +201,17 @@ fn of_stream(stream: &Stream, samples: usize) -> u64 {
             radix_tree(ids().count(), tree_nodes(ids()))
         };
         let consumers = group.consumers().keys().map(|name| {
-            CONSUMER + name.len() as u64 + tree_size(&|entry: &PendingEntry| entry.consumer == *name)
+            CONSUMER
+                + name.len() as u64
+                + tree_size(&|entry: &PendingEntry| entry.consumer == *name)
         });
         GROUP + tree_size(&|_| true) + PENDING * pending.len() as u64 + consumers.sum::<u64>()
     });
-    OBJECT + STREAM + radix_tree(nodes.len(), stream.tree_nodes()) + listpack_bytes + groups.sum::<u64>()
+    OBJECT
+        + STREAM
+        + radix_tree(nodes.len(), stream.tree_nodes())
+        + listpack_bytes
+        + groups.sum::<u64>()
 }
 
 /// Redis's rough estimate for a radix tree, which omits the tree's own struct. In Redis: `streamRadixTreeMemoryUsage`.

@@ -101,7 +101,8 @@ pub(super) fn read(from: &mut Reader<'_>, is_old: bool) -> Option<Stream> {
         }
     }
     let (len, last) = (from.number()?, read_id(from)?);
-    let mut stream_metadata = StreamMetadata { len, last, added: len as i64, ..StreamMetadata::default() };
+    let mut stream_metadata =
+        StreamMetadata { len, last, added: len as i64, ..StreamMetadata::default() };
     if !is_old {
         (stream_metadata.first, stream_metadata.max_deleted) = (read_id(from)?, read_id(from)?);
         stream_metadata.added = from.number()? as i64;
@@ -133,7 +134,10 @@ fn read_raw_id(from: &mut Reader<'_>) -> Option<StreamId> {
 }
 
 /// Reads a group. For the format before 7.0, the stream's metadata is given, to compute `entries_read`.
-fn read_group(from: &mut Reader<'_>, old_metadata: Option<&StreamMetadata>) -> Option<ConsumerGroup> {
+fn read_group(
+    from: &mut Reader<'_>,
+    old_metadata: Option<&StreamMetadata>,
+) -> Option<ConsumerGroup> {
     let last = read_id(from)?;
     let entries_read = match old_metadata {
         Some(metadata) => metadata.added_until(last),

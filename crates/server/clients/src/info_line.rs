@@ -114,14 +114,17 @@ impl Clients {
         ];
         let letter_if_set = |(is_set, letter): (bool, char)| is_set.then_some(letter);
         let first = first.into_iter().filter_map(letter_if_set);
-        let letters: String = first.chain(tracking).chain(last.into_iter().filter_map(letter_if_set)).collect();
+        let letters: String =
+            first.chain(tracking).chain(last.into_iter().filter_map(letter_if_set)).collect();
         if letters.is_empty() { "N".to_owned() } else { letters }
     }
 }
 
 /// The memory fields, which cover the running request if it is this client's, and its pending replies.
 fn memory(line_cx: ClientLineContext<'_>, conn: ConnId, client: &Client) -> String {
-    let own_request = line_cx.request.filter(|(requester, _)| *requester == conn && client.executing_count.is_none());
+    let own_request = line_cx
+        .request
+        .filter(|(requester, _)| *requester == conn && client.executing_count.is_none());
     let (qbuf, argv_bytes, pointer_bytes) = own_request.map_or((0, 0, 0), |(_, argv)| {
         let argv_bytes = argv.iter().map(|word| word.len() as u64).sum::<u64>();
         (argv.encoded_len(), argv_bytes, 8 * argv.len() as u64)

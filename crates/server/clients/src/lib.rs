@@ -195,7 +195,8 @@ impl Clients {
     }
     /// Marks `key` as ready if a client is blocked on it. In Redis: `signalKeyAsReady`.
     pub fn signal(&mut self, key: &Bytes) {
-        let waits_for_key = |client: &Client| client.blocked.as_ref().is_some_and(|b| b.is_for(key));
+        let waits_for_key =
+            |client: &Client| client.blocked.as_ref().is_some_and(|b| b.is_for(key));
         if !self.ready.contains(key) && self.by_conn.values().any(waits_for_key) {
             self.ready.push(key.clone());
         }

@@ -134,7 +134,9 @@ impl ReplyBuffer {
     pub(super) fn resize(&mut self, now: Time) -> std::cmp::Ordering {
         let (halved, doubled) = (self.usable / 2, self.usable * 2);
         let wanted = match self.peak {
-            peak if MIN_BUFFER_BYTES <= halved && peak < halved => Some(MIN_BUFFER_BYTES.max(peak + 1)),
+            peak if MIN_BUFFER_BYTES <= halved && peak < halved => {
+                Some(MIN_BUFFER_BYTES.max(peak + 1))
+            }
             peak if doubled < CHUNK * 2 && peak == self.usable => Some(CHUNK.min(doubled)),
             _ => None,
         };

@@ -185,7 +185,8 @@ impl Clients {
     /// Queues an invalidation of all keys for every tracking client. In Redis: `trackingInvalidateKeysOnFlush`.
     pub fn invalidate_all(&mut self) {
         let tracking_clients = self.by_conn.iter().filter(|(_, client)| client.tracking.is_some());
-        let mut all: Vec<(u64, ConnId)> = tracking_clients.map(|(conn, client)| (client.id, *conn)).collect();
+        let mut all: Vec<(u64, ConnId)> =
+            tracking_clients.map(|(conn, client)| (client.id, *conn)).collect();
         all.arrange(Ord::cmp);
         for (_, conn) in all {
             if self.tracked_keys.current == Some(conn) {
@@ -308,7 +309,8 @@ impl Clients {
                 let tracking = self.by_conn.get(&conn).and_then(|c| c.tracking.as_ref());
                 let no_loop = tracking.is_some_and(|tracking| tracking.no_loop);
                 let changed_keys = keys.iter().filter(|(_, by)| !(no_loop && **by == Some(conn)));
-                let changed_keys: Vec<Reply> = changed_keys.map(|(key, _)| Reply::Bulk(key.clone())).collect();
+                let changed_keys: Vec<Reply> =
+                    changed_keys.map(|(key, _)| Reply::Bulk(key.clone())).collect();
                 if !changed_keys.is_empty() {
                     sends.push((conn, Reply::Array(changed_keys)));
                 }

@@ -112,7 +112,9 @@ impl Clients {
         let Execution { length, replies, .. } = execution;
         let current_protocol = self.get(conn).map(|client| client.protocol);
         let convert = |(reply_protocol, reply)| match current_protocol {
-            Some(current_protocol) if current_protocol != reply_protocol => Reply::WithProtocol(reply_protocol, Box::new(reply)),
+            Some(current_protocol) if current_protocol != reply_protocol => {
+                Reply::WithProtocol(reply_protocol, Box::new(reply))
+            }
             _ => reply,
         };
         let mut replies: Vec<Reply> = replies.into_iter().map(convert).collect();

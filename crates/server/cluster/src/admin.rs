@@ -129,7 +129,8 @@ impl Cluster {
             self.last_vote_epoch = Epoch(0);
             cx.out.log.write(Level::Warning, "configEpoch set to 0 via CLUSTER RESET HARD");
             let random_id = NodeId::random(cx.rng);
-            let id = self.pins.as_mut().and_then(|it| it.reset_ids.pop_front()?).unwrap_or(random_id);
+            let id =
+                self.pins.as_mut().and_then(|it| it.reset_ids.pop_front()?).unwrap_or(random_id);
             self.roster.set_config_epoch(PeerIx::MYSELF, Epoch(0));
             self.roster.rename(PeerIx::MYSELF, id);
             self.start_shard(cx);

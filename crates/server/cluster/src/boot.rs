@@ -131,7 +131,8 @@ impl Cluster {
 
     /// Updates this node's own entry from its configuration: announced address, ports, names and the `nofailover` flag.
     pub fn configure(&mut self, config: &Config) {
-        let announced = |announced: u16, bound_port: u16| if announced == 0 { bound_port } else { announced };
+        let announced =
+            |announced: u16, bound_port: u16| if announced == 0 { bound_port } else { announced };
         let card = self.roster.card_mut(PeerIx::MYSELF);
         card.port = announced(config.announce_port, config.port);
         card.bus_port = announced(config.announce_bus_port, config.bus_port());
@@ -233,7 +234,8 @@ impl Cluster {
     /// other nodes as importing.
     pub fn verify_config_with_data(&mut self, cx: &mut BusContext<'_>) {
         for slot in Slot::all() {
-            let is_expected = self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
+            let is_expected =
+                self.owner(slot) == Some(PeerIx::MYSELF) || self.importing(slot).is_some();
             if is_expected || !cx.others.has_keys_in(slot) {
                 continue;
             }

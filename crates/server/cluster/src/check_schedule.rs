@@ -94,8 +94,11 @@ impl PeerCheckSchedule {
     /// Rebuilds `due_soon` with the peers that may become due before the new `until`.
     fn list(&mut self, now: Stamp, roster: &Roster, forced_peer: Option<PeerIx>) {
         let half_timeout = self.timeout.0 / 2;
-        let lookahead_ms =
-            if roster.len() < SMALL_CLUSTER_NODES { half_timeout } else { half_timeout / LOOKAHEAD_DIVISOR };
+        let lookahead_ms = if roster.len() < SMALL_CLUSTER_NODES {
+            half_timeout
+        } else {
+            half_timeout / LOOKAHEAD_DIVISOR
+        };
         self.until = Stamp::new(now.ms().saturating_add(lookahead_ms));
         let recent = Stamp::new(now.ms().saturating_sub(half_timeout - lookahead_ms));
         let recent = roster.bits_table().compact_threshold(recent);
@@ -126,8 +129,12 @@ impl PeerCheck {
     pub(super) fn at(ix: PeerIx, peer: Peer<'_>, timeout: Millis) -> PeerCheck {
         let silent_since =
             if peer.is_ping_pending() { peer.ping_sent() } else { peer.pong_received() };
-        let is_never_due = peer.flags().has(PASSIVE) || !(peer.is_ping_pending() || peer.is_linked());
-        PeerCheck { ix, due: if is_never_due { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 } }
+        let is_never_due =
+            peer.flags().has(PASSIVE) || !(peer.is_ping_pending() || peer.is_linked());
+        PeerCheck {
+            ix,
+            due: if is_never_due { u64::MAX } else { silent_since.ms() + timeout.0 / 2 + 1 },
+        }
     }
     #[inline]
     pub(super) fn is_due(&self, now: Stamp) -> bool {

@@ -135,7 +135,8 @@ impl BusConnections {
     }
     pub(super) fn remove(&mut self, conn: ConnId) {
         let removed = self.by_conn.get(conn);
-        self.unbound_count -= usize::from(removed.is_some_and(|connection| connection.peer.is_none()));
+        self.unbound_count -=
+            usize::from(removed.is_some_and(|connection| connection.peer.is_none()));
         Arc::make_mut(&mut self.by_conn).remove(conn);
         Arc::make_mut(&mut self.ends).remove(conn);
         self.outgoing.remove(conn);

@@ -106,7 +106,8 @@ impl Cluster {
             {
                 continue;
             }
-            let has_newer_pong = |other: PeerIx| self.peer(other).pong_received() > peer.pong_received();
+            let has_newer_pong =
+                |other: PeerIx| self.peer(other).pong_received() > peer.pong_received();
             if chosen.is_none_or(has_newer_pong) {
                 chosen = Some(ix);
             }

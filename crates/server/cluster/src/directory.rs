@@ -134,7 +134,9 @@ impl FileOrderIndex {
         let (own, others) = numbering.numbers().split_first()?;
         let file_order = FileOrderIndex { own: u32::from(own.as_ref()?.raw() - 1) };
         let is_in_file_order = |(number, word): (&Option<ShortCardNo>, u16)| {
-            number.is_some_and(|number| Some(number.to_card_no()) == file_order.number(RawPeerIx(word)))
+            number.is_some_and(|number| {
+                Some(number.to_card_no()) == file_order.number(RawPeerIx(word))
+            })
         };
         (file_order.own as usize <= others.len() && others.iter().zip(2..).all(is_in_file_order))
             .then_some(file_order)

@@ -157,7 +157,9 @@ impl Cluster {
         cx: &mut BusContext<'_>,
     ) {
         let protected = [Some(PeerIx::MYSELF), Some(sender), self.me().master()];
-        let Some(forgotten_ix) = self.find(&id).filter(|ix| !protected.contains(&Some(*ix))) else { return };
+        let Some(forgotten_ix) = self.find(&id).filter(|ix| !protected.contains(&Some(*ix))) else {
+            return;
+        };
         self.blacklist.insert(id, until);
         self.remove_peer(forgotten_ix, cx.out);
         cx.out.record_event(ServerEvent::Forgotten { peer: id });

@@ -122,7 +122,8 @@ impl Cluster {
         if !self.peer(node).flags().has(Flags::PFAIL) {
             return;
         }
-        let others_reports = self.valid_reports(cx.now, node, cx.config.cluster_node_timeout) as u32;
+        let others_reports =
+            self.valid_reports(cx.now, node, cx.config.cluster_node_timeout) as u32;
         let reports = others_reports + u32::from(self.may_report(PeerIx::MYSELF));
         let needed = self.quorum();
         if reports < needed {

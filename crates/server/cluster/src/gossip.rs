@@ -51,7 +51,8 @@ impl Cluster {
             rest = tail;
             let roster = &mut self.roster;
             let known_peer = roster.peer_by_card(entry.card);
-            let known_peer = known_peer.or_else(|| roster.look_up(entry.card, cx.out.cards.get(entry.card)));
+            let known_peer =
+                known_peer.or_else(|| roster.look_up(entry.card, cx.out.cards.get(entry.card)));
             match (known_peer, sender) {
                 (Some(node), _) => self.apply_gossip_entry(reporter, node, entry, cx),
                 (None, Some(_)) => self.add_gossiped_node(cx.now, entry, cx.out),
@@ -101,7 +102,8 @@ impl Cluster {
         }
         if !is_failing {
             let timeout = cx.config.cluster_node_timeout;
-            let is_unreported = !self.is_reported(node) || self.valid_reports(cx.now, node, timeout) == 0;
+            let is_unreported =
+                !self.is_reported(node) || self.valid_reports(cx.now, node, timeout) == 0;
             if is_unreported && entry.pong_received_s <= max_accepted_pong_s(cx.now) {
                 self.roster.apply_gossiped_pong(node, entry.pong_received_s);
             }

@@ -58,7 +58,9 @@ impl Cluster {
                 let entries = &mut section[..capacity];
                 let directory = roster.directory();
                 (filled, left) = match directory.file_order_index() {
-                    Some(file_order) => fill_entries(roster, file_order, rest, &mut sample, entries, filled),
+                    Some(file_order) => {
+                        fill_entries(roster, file_order, rest, &mut sample, entries, filled)
+                    }
                     None => fill_entries(
                         roster,
                         directory.table_index(),
@@ -137,7 +139,8 @@ fn fill_entries_fast<const AWAITS: bool>(
     while let Some(peer) = rest.next().copied().map(RawPeerIx) {
         let bits = all_bits[peer.index()];
         let second = bits.pong().second;
-        let fits_fast_path = bits.is_linked_without(NEVER_DRAWN.with(NEVER_GOSSIPED)) && second != 0;
+        let fits_fast_path =
+            bits.is_linked_without(NEVER_DRAWN.with(NEVER_GOSSIPED)) && second != 0;
         let (true, Some(card), Some(entry)) =
             (fits_fast_path, cards.number(peer), section.get_mut(filled))
         else {

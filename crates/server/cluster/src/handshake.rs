@@ -146,7 +146,8 @@ impl Cluster {
             return self.move_to(node, ip, header, cx);
         }
         let inbound = self.roster.relations(node).inbound;
-        let is_unconfirmed = inbound.is_some_and(|link| { link.conn } == conn && !link.is_from_peer_ip);
+        let is_unconfirmed =
+            inbound.is_some_and(|link| { link.conn } == conn && !link.is_from_peer_ip);
         if is_unconfirmed && header.announced_ip.is_none() {
             self.roster.set_from_peer_ip(node, true);
         }

@@ -40,7 +40,8 @@ impl Cluster {
                 continue;
             }
             let working = self.working_replicas(peer);
-            let is_orphan = working == 0 && peer.owns_slots() && peer.flags().has(Flags::MIGRATE_TO);
+            let is_orphan =
+                working == 0 && peer.owns_slots() && peer.flags().has(Flags::MIGRATE_TO);
             counts.orphaned += u32::from(is_orphan);
             counts.max_replicas = counts.max_replicas.max(working);
             if self.me().master() == Some(ix) {
@@ -81,7 +82,8 @@ impl Cluster {
     /// Migrates this replica to an orphaned master if its own master has the most replicas and can spare one. Runs at
     /// every tick.
     pub(super) fn migration_step(&mut self, counts: ReplicaCounts, cx: &mut BusContext<'_>) {
-        let has_most_replicas = counts.max_replicas >= 2 && counts.own_master_replicas == counts.max_replicas;
+        let has_most_replicas =
+            counts.max_replicas >= 2 && counts.own_master_replicas == counts.max_replicas;
         if counts.orphaned == 0 || !has_most_replicas || !cx.config.allow_replica_migration {
             return;
         }

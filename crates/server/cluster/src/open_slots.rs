@@ -24,7 +24,8 @@ impl Cluster {
             let is_replaced = |other: PeerIx| other != master && self.in_same_shard(other, master);
             open.iter().filter(|(_, other)| is_replaced(**other)).map(|(slot, _)| *slot).collect()
         };
-        let (importing, migrating) = (affected_slots(&self.slots.importing), affected_slots(&self.slots.migrating));
+        let (importing, migrating) =
+            (affected_slots(&self.slots.importing), affected_slots(&self.slots.migrating));
         self.slots.importing.extend(importing.iter().map(|slot| (*slot, master)));
         self.slots.migrating.extend(migrating.iter().map(|slot| (*slot, master)));
         for (slots, side, state) in

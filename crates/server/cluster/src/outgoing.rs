@@ -113,7 +113,9 @@ impl Outgoing {
             last_round = Some(written.round);
             usage.add(u64::from(written.bytes));
         }
-        if last_round.is_none_or(|last_round| current_round.is_none_or(|current_round| last_round != current_round as u32)) {
+        if last_round.is_none_or(|last_round| {
+            current_round.is_none_or(|current_round| last_round != current_round as u32)
+        }) {
             usage.used = queued_bytes;
         }
         usage
@@ -138,7 +140,10 @@ impl Outgoing {
         self.buffers.retain(|_, buffer| buffer.size() != BufferSize::new(0));
         let is_over_limit = |usage: BufferSize| limit != 0 && limit < usage.allocated;
         let sizes = self.buffers.iter().map(|(&conn, buffer)| (conn, buffer.size()));
-        sizes.filter(|(_, usage)| is_over_limit(*usage)).map(|(conn, usage)| (conn, usage.allocated)).collect()
+        sizes
+            .filter(|(_, usage)| is_over_limit(*usage))
+            .map(|(conn, usage)| (conn, usage.allocated))
+            .collect()
     }
 }
 

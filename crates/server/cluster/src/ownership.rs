@@ -90,8 +90,10 @@ impl Cluster {
         let my_master = if me.is_master() { Some(PeerIx::MYSELF) } else { me.master() };
         if self.rules.replicated_setslot {
             let newly_claimed = slots.without(self.peer(claimant).slots());
-            let taken =
-                newly_claimed.iter().filter(|&slot| self.claim_wins(slot, self.owner(slot), epoch)).collect();
+            let taken = newly_claimed
+                .iter()
+                .filter(|&slot| self.claim_wins(slot, self.owner(slot), epoch))
+                .collect();
             self.close_moved_slots(claimant, &taken, cx.out);
         }
         let changes = self.rebind(claimant, epoch, slots, my_master);
@@ -200,7 +202,8 @@ impl Cluster {
             ReassignedSlots { taken: SlotSet::EMPTY, from_my_master: 0, mine: SlotSet::EMPTY };
         let held = self.peer(claimant).slots().clone();
         // A claim usually changes one or two of thousands of slots, so only the differences are visited.
-        let unclaimed_held: Vec<Slot> = self.slots.unclaimed.iter().filter(|&s| held.contains(s)).collect();
+        let unclaimed_held: Vec<Slot> =
+            self.slots.unclaimed.iter().filter(|&s| held.contains(s)).collect();
         for slot in unclaimed_held.into_iter().filter(|&slot| claimed.contains(slot)) {
             self.slots.set_unclaimed(slot, false);
         }
@@ -235,7 +238,8 @@ impl Cluster {
     ) -> Option<ReassignedSlots> {
         let first = claimed.iter().next().filter(|_| !self.peer(claimant).owns_slots())?;
         let owner = self.owner(first);
-        let claims_all_of = |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
+        let claims_all_of =
+            |owner| self.slots.is_settled() && **self.peer(owner).slots() == *claimed;
         match owner {
             None if self.slots.are_settled_and_free(claimed) => {}
             Some(old) if claims_all_of(old) && self.claim_wins(first, owner, epoch) => {

@@ -69,7 +69,8 @@ pub(super) fn prefetch<T: Copy + Into<u32>>(table: &[T]) {
 fn read_through<T: Copy + Into<u32>>(table: &[T]) {
     let per_line = CACHE_LINE_BYTES / size_of::<T>();
     let line_groups = table.chunks_exact(4 * per_line);
-    let rest = line_groups.remainder().iter().step_by(per_line).fold(0, |any, &row| any | row.into());
+    let rest =
+        line_groups.remainder().iter().step_by(per_line).fold(0, |any, &row| any | row.into());
     let read_group = |group: &[T]| (0..4).fold(0, |any, line| any | group[line * per_line].into());
     black_box(line_groups.fold(rest, |any, group| any | read_group(group)));
 }

@@ -142,7 +142,8 @@ impl Cluster {
     /// The open slots, ascending. A slot that is both migrating and importing is shown as migrating.
     fn open_slots(&self) -> Vec<OpenSlot> {
         let id = |peer| self.peer(peer).id();
-        let outgoing = self.all_migrating().map(|(slot, to)| (slot, SlotDirection::Migrating, id(to)));
+        let outgoing =
+            self.all_migrating().map(|(slot, to)| (slot, SlotDirection::Migrating, id(to)));
         let incoming = self.all_importing().filter(|&(slot, _)| self.migrating(slot).is_none());
         let incoming = incoming.map(|(slot, from)| (slot, SlotDirection::Importing, id(from)));
         let mut open: Vec<OpenSlot> = outgoing

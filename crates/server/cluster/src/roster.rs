@@ -56,7 +56,12 @@ pub(super) struct Roster {
 
 impl Roster {
     /// A roster that knows only the node itself.
-    pub(super) fn new(flags: Flags, myself: PeerRecord, no_slots: Arc<SlotSet>, hash_key: u64) -> Roster {
+    pub(super) fn new(
+        flags: Flags,
+        myself: PeerRecord,
+        no_slots: Arc<SlotSet>,
+        hash_key: u64,
+    ) -> Roster {
         let mut roster = Roster {
             bits: BitsTable::default(),
             activities: Vec::new(),

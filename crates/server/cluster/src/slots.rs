@@ -91,7 +91,8 @@ impl SlotTable {
         let is_first_slot = !roster.get(to).owns_slots();
         Arc::make_mut(&mut roster.relations_mut(to).slots).insert(slot);
         roster.bits_mut(to).mark_slots(true);
-        if is_first_slot && roster.iter().any(|(_, peer)| !peer.is_replica() && peer.has_replicas()) {
+        if is_first_slot && roster.iter().any(|(_, peer)| !peer.is_replica() && peer.has_replicas())
+        {
             roster.bits_mut(to).insert(Flags::MIGRATE_TO);
         }
     }

@@ -62,7 +62,8 @@ impl Cluster {
             return;
         }
         let down = self.down_reason(now, cx.config.require_full_coverage);
-        let rejoin_delay = cx.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
+        let rejoin_delay =
+            cx.config.cluster_node_timeout.0.clamp(MIN_REJOIN_DELAY, MAX_REJOIN_DELAY);
         match (state.ok, down) {
             (true, Some(why)) => {
                 self.state.ok = false;

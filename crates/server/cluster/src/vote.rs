@@ -62,7 +62,9 @@ impl Cluster {
         let voted = self.voted.get(&failed_master).copied().unwrap_or(Stamp::NEVER);
         let ms_since_vote = now.since(voted);
         if ms_since_vote < VOTE_INTERVAL_TIMEOUTS * timeout.0 && !self.rules.elections_reset {
-            return Err(Denial::VotedRecently { wait: VOTE_INTERVAL_TIMEOUTS * timeout.0 - ms_since_vote });
+            return Err(Denial::VotedRecently {
+                wait: VOTE_INTERVAL_TIMEOUTS * timeout.0 - ms_since_vote,
+            });
         }
         match self.newer_claim(request) {
             Some(denial) => Err(denial),

@@ -112,7 +112,8 @@ impl<T: Copy + Default> ConnTable<T> {
         let capacity = self.slots.len();
         let mut at = self.next(gap);
         while self.slots[at].0 != VACANT {
-            let distance_from = |from: usize| if from <= at { at - from } else { at + capacity - from };
+            let distance_from =
+                |from: usize| if from <= at { at - from } else { at + capacity - from };
             if distance_from(gap) <= distance_from(self.home_slot(self.slots[at].0)) {
                 self.slots[gap] = self.slots[at];
                 gap = at;

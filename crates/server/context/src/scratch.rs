@@ -66,7 +66,8 @@ impl Scratch {
     pub fn sample(&mut self, row_count: usize) -> (IncludedPeers<'_>, &mut [u16]) {
         self.packet = self.packet.wrapping_add(1);
         if self.included_in.len() < row_count || self.packet == 0 {
-            (self.included_in, self.drawn, self.packet) = (vec![0; row_count], vec![0; row_count], 1);
+            (self.included_in, self.drawn, self.packet) =
+                (vec![0; row_count], vec![0; row_count], 1);
         }
         (IncludedPeers { packet: self.packet, included_in: &mut self.included_in }, &mut self.drawn)
     }

@@ -251,7 +251,13 @@ impl Persistence {
         }
     }
 
-    fn log_rewrite_done(&self, pid: u32, had_aof: bool, is_restart: bool, cx: &mut DiskContext<'_>) {
+    fn log_rewrite_done(
+        &self,
+        pid: u32,
+        had_aof: bool,
+        is_restart: bool,
+        cx: &mut DiskContext<'_>,
+    ) {
         let (name, files) = (self.aof_name(cx), self.aof);
         let log = &mut cx.out.log;
         log.write(Notice, "Background AOF rewrite terminated with success");

@@ -158,7 +158,8 @@ impl Persistence {
     fn snapshot_is_due(&self, cx: &DiskContext<'_>) -> Option<(u64, u64)> {
         let age_s = cx.now.unix_s().saturating_sub(self.saved_at.unix_s());
         let changes = self.changes;
-        let is_due = |&&(seconds, min_changes): &&(u64, u64)| min_changes <= changes && seconds < age_s;
+        let is_due =
+            |&&(seconds, min_changes): &&(u64, u64)| min_changes <= changes && seconds < age_s;
         cx.config.save.iter().find(is_due).copied()
     }
 

@@ -72,7 +72,8 @@ impl Persistence {
             }
             DiskKind::Rdb => read_dump(cx.now, file, is_replica, cx.out),
         };
-        let (total_keys, loaded_keys) = (snapshot.keyspace.len() as u64, restored.keyspace.len() as u64);
+        let (total_keys, loaded_keys) =
+            (snapshot.keyspace.len() as u64, restored.keyspace.len() as u64);
         self.count_loaded(
             if from == DiskKind::Aof { self.aof.base_keys } else { loaded_keys },
             total_keys - loaded_keys,

@@ -104,7 +104,8 @@ impl Backlog {
     /// Allocates blocks until they cover a piece of `bytes` bytes that ends just before offset `end`.
     fn allocate_piece(&mut self, end: u64, bytes: u64, size: u64) {
         loop {
-            let next_offset = self.blocks.back().map_or(end - bytes, |block| block.first + block.size);
+            let next_offset =
+                self.blocks.back().map_or(end - bytes, |block| block.first + block.size);
             if end <= next_offset {
                 return;
             }

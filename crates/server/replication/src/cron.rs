@@ -42,7 +42,10 @@ impl Replication {
     /// Whether the master has been silent for longer than `repl-timeout`. Logs the timeout if so.
     pub fn master_timed_out(&mut self, cx: &mut SyncContext<'_>) -> bool {
         let Some(up) = &self.upstream else { return false };
-        let is_silent = up.link.last_activity().is_some_and(|last_activity_at| self.has_timed_out(last_activity_at, cx));
+        let is_silent = up
+            .link
+            .last_activity()
+            .is_some_and(|last_activity_at| self.has_timed_out(last_activity_at, cx));
         if is_silent {
             cx.out.log.write(Warning, timeout_message(&up.link));
         }

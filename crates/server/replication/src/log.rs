@@ -73,7 +73,8 @@ impl Replication {
         let log = &mut out.log;
         if id == "?" {
             log.write(Notice, format_args!("Full resync requested by replica {name}"));
-        } else if is_my_id || (id == previous_id.to_string() && why == FullSyncReason::NotInBacklog) {
+        } else if is_my_id || (id == previous_id.to_string() && why == FullSyncReason::NotInBacklog)
+        {
             log.write(
                 Notice,
                 format_args!("Unable to partial resync with replica {name} for lack of backlog (Replica request was: {wanted})."),

@@ -61,7 +61,9 @@ impl Replication {
         line(text, "master_host", up.master.host());
         line(text, "master_port", up.master.port());
         let (status, last_io) = match up.link {
-            MasterLink::Connected { last_received, .. } => ("up", seconds_since(last_received).to_string()),
+            MasterLink::Connected { last_received, .. } => {
+                ("up", seconds_since(last_received).to_string())
+            }
             _ => ("down", "-1".to_owned()),
         };
         line(text, "master_link_status", status);
@@ -78,7 +80,8 @@ impl Replication {
             info_transfer(transfer, seconds_since(*last_received), text);
         }
         if !matches!(up.link, MasterLink::Connected { .. }) {
-            let since = up.down_since.map_or("-1".to_owned(), |since| seconds_since(since).to_string());
+            let since =
+                up.down_since.map_or("-1".to_owned(), |since| seconds_since(since).to_string());
             line(text, "master_link_down_since_seconds", since);
         }
     }

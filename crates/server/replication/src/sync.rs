@@ -85,7 +85,8 @@ impl Replication {
             let Some(file) = SavedSnapshot::from_dataset(dataset) else { return };
             let format = RdbFormat::of_sync(file.format().writer, cx.config.profile());
             let (snapshot, file) = (file.shared(), file.with_format(format));
-            let min_time = if format.is_readable_by(cx.config) { Millis(0) } else { REFUSED_TRANSFER };
+            let min_time =
+                if format.is_readable_by(cx.config) { Millis(0) } else { REFUSED_TRANSFER };
             let until = cx.now + transfer_time(&snapshot.keyspace).max(min_time);
             self.stats.input_bytes += snapshot.keyspace.approximate_bytes();
             log_receiving(&snapshot, to_memory, cached, cx.out);

@@ -190,12 +190,7 @@ impl Replication {
         }
     }
 
-    fn send_handshake_step(
-        &mut self,
-        conn: ConnId,
-        step: HandshakeStep,
-        cx: &mut SyncContext<'_>,
-    ) {
+    fn send_handshake_step(&mut self, conn: ConnId, step: HandshakeStep, cx: &mut SyncContext<'_>) {
         if step == HandshakeStep::Psync {
             self.log_psync_attempt(cx.out);
         }
@@ -294,5 +289,7 @@ impl Replication {
 }
 
 fn is_auth_error(text: &str) -> bool {
-    ["NOAUTH", "NOPERM", "ERR operation not permitted"].iter().any(|prefix| text.starts_with(prefix))
+    ["NOAUTH", "NOPERM", "ERR operation not permitted"]
+        .iter()
+        .any(|prefix| text.starts_with(prefix))
 }

@@ -355,8 +355,10 @@ impl DataRing {
             return Vec::new();
         }
         let has_grown = |current: &&Column| {
-            let old_column =
-                before.columns.iter().find(|it| (it.first, it.last) == (current.first, current.last));
+            let old_column = before
+                .columns
+                .iter()
+                .find(|it| (it.first, it.last) == (current.first, current.last));
             old_column.map_or(0, key_count) < key_count(current)
         };
         self.columns.iter().filter(has_grown).collect()

@@ -60,7 +60,8 @@ impl GradeRow {
         } = self;
         let hints =
             if self.outcome == GradeOutcome::Refused { String::new() } else { hints.to_string() };
-        let columns = [name, result, actions_text, &hints, time, predicted, mistake, &notes.join(" ")];
+        let columns =
+            [name, result, actions_text, &hints, time, predicted, mistake, &notes.join(" ")];
         columns.map(String::clone)
     }
 }

@@ -33,7 +33,9 @@ pub fn crowded_slots(total: u32, count: impl Fn(Slot, Slot) -> u32) -> Vec<Slot>
         .step_by(BLOCK.into())
         .filter_map(|it| Slot::new(it).zip(Slot::new(it + BLOCK - 1)));
     let crowded_blocks = blocks.filter(|(first, last)| min_keys <= count(*first, *last));
-    let slots = crowded_blocks.flat_map(|(first, last)| first.number()..=last.number()).filter_map(Slot::new);
+    let slots = crowded_blocks
+        .flat_map(|(first, last)| first.number()..=last.number())
+        .filter_map(Slot::new);
     slots.filter(|slot| min_keys <= count(*slot, *slot)).collect()
 }
 
@@ -126,7 +128,8 @@ impl KeyArea {
     /// The bar scale when the fullest column has `fullest` keys. The scale ends at the next round number.
     pub fn bars(&self, fullest: u32) -> Bars {
         let unit = 10_u32.pow(fullest.ilog10());
-        let max_keys = fullest.next_multiple_of(if fullest < 3 * unit { unit.div_ceil(2) } else { unit });
+        let max_keys =
+            fullest.next_multiple_of(if fullest < 3 * unit { unit.div_ceil(2) } else { unit });
         let depth = self.outer * DEPTH * 0.85;
         Bars { max_keys, inner: self.outer - depth, per_key: depth / f64::from(max_keys) }
     }

@@ -52,7 +52,11 @@ impl Area {
     pub fn max_distance(&self, point: Point) -> f64 {
         let middle = self.middle();
         let axis_distance = |at: f64, middle: f64, size: f64| (at - middle).abs() + size / 2.0;
-        axis_distance(point.x, middle.x, self.width).hypot(axis_distance(point.y, middle.y, self.height))
+        axis_distance(point.x, middle.x, self.width).hypot(axis_distance(
+            point.y,
+            middle.y,
+            self.height,
+        ))
     }
     /// Wider by `by` on all sides.
     pub fn expanded(&self, by: f64) -> Area {

@@ -38,7 +38,8 @@ pub fn popup_position(
     let (width, height) = card;
     let (below, above) = (word.top + word.height + GAP, word.top - height - GAP);
     let (right, left) = (word.left + word.width + GAP, word.left - width - GAP);
-    let (right_aligned, bottom_aligned) = (word.left + word.width - width, word.top + word.height - height);
+    let (right_aligned, bottom_aligned) =
+        (word.left + word.width - width, word.top + word.height - height);
     let candidates = [
         (word.left, below),
         (right_aligned, below),
@@ -49,7 +50,8 @@ pub fn popup_position(
         (right, bottom_aligned),
         (left, bottom_aligned),
     ];
-    let clamp_to_window = |at: f64, size: f64, window_size: f64| at.min(window_size - size - GAP).max(GAP);
+    let clamp_to_window =
+        |at: f64, size: f64, window_size: f64| at.min(window_size - size - GAP).max(GAP);
     let cost = |area: &ScreenRect| {
         let covered: f64 = keep_visible.iter().map(|rect| area.overlap_area(rect)).sum();
         // Covering the word itself costs more than anything else.

@@ -117,7 +117,8 @@ impl Rich {
         let RichPiece::Text(text) = self.0.remove(nth) else { return self };
         let (before, rest) = text.split_at(at);
         let suffix_len = rest[name.len()..].find(|c: char| !c.is_ascii_lowercase());
-        let (word, after) = rest.split_at(suffix_len.map_or(rest.len(), |suffix_len| name.len() + suffix_len));
+        let (word, after) =
+            rest.split_at(suffix_len.map_or(rest.len(), |suffix_len| name.len() + suffix_len));
         let plain = |text: &str| (!text.is_empty()).then(|| RichPiece::Text(text.to_owned()));
         let term = RichPiece::Term { id, text: word.to_owned() };
         self.0.splice(nth..nth, [plain(before), Some(term), plain(after)].into_iter().flatten());

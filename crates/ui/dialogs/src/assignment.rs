@@ -28,7 +28,8 @@ pub(crate) fn AssignmentDialog(props: &AssignmentDialogProps) -> Html {
     let AssignmentDialogProps { title, list, scorm, lang } = props;
     let dispatch = use_dispatch();
     let (next, hand_in, close) = (use_node_ref(), use_node_ref(), use_node_ref());
-    let first_unfinished = list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
+    let first_unfinished =
+        list.exercises.iter().position(|row| !row.is_solved && row.open.is_some());
     let is_hosted = scorm.is_hosted;
     let fallback_focus = if list.can_hand_in && !is_hosted { &hand_in } else { &close };
     use_focus(if first_unfinished.is_some() { &next } else { fallback_focus });

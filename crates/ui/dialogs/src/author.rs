@@ -96,7 +96,8 @@ fn check(
     let word = |id: &str| word(lang, id);
     let kind = if draft.is_invariant { "lesson-stay" } else { "lesson-must" };
     let on_change = |to_message: fn(usize, String) -> AuthorMessage| {
-        dispatch.reform(move |event: InputEvent| Message::Author(to_message(nth, input::value(&event))))
+        dispatch
+            .reform(move |event: InputEvent| Message::Author(to_message(nth, input::value(&event))))
     };
     html! {
         <li key={nth}>

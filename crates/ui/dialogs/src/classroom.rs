@@ -88,7 +88,12 @@ pub fn ClassroomDialog(props: &ClassroomDialogProps) -> Html {
 
 /// Renders the tab list. The open tab is the only tab stop and gets `open_tab_ref`; the arrow keys open the
 /// others.
-fn tabs(open: TeacherTab, open_tab_ref: &NodeRef, lang: Lang, dispatch: &Callback<Message>) -> Html {
+fn tabs(
+    open: TeacherTab,
+    open_tab_ref: &NodeRef,
+    lang: Lang,
+    dispatch: &Callback<Message>,
+) -> Html {
     let button = |(index, (tab, id, label)): (usize, (TeacherTab, &'static str, &str))| {
         let on_open = dispatch.reform(Message::TeacherTab);
         let onclick = on_open.reform(move |_| tab);

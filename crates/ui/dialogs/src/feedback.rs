@@ -84,7 +84,8 @@ fn link(
     lang: Lang,
     dispatch: &Callback<Message>,
 ) -> Html {
-    let status = editor.link.as_ref().and_then(|it| copy_status.message_for(it, "share-code-copied"));
+    let status =
+        editor.link.as_ref().and_then(|it| copy_status.message_for(it, "share-code-copied"));
     let label = status.unwrap_or("share-copy");
     let copy = |link: String| {
         dispatch.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(link.clone())))

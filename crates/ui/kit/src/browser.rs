@@ -146,7 +146,8 @@ pub fn scroll_panels_to_top() {
 pub fn storage_event_message(event: &StorageEvent) -> Option<Message> {
     let key = event.key()?.strip_prefix(KEY_PREFIX)?.to_owned();
     let is_local = event.storage_area().is_some_and(|area| Some(area) == local_storage());
-    is_local.then(|| Message::Browser(BrowserMessage::StorageChanged { key, value: event.new_value() }))
+    is_local
+        .then(|| Message::Browser(BrowserMessage::StorageChanged { key, value: event.new_value() }))
 }
 
 /// Whether the page is in a frame that does not have the focus. It must then not move the focus or scroll the article.
@@ -300,7 +301,8 @@ fn reveal_element(id: &str, at_top: bool) {
 
 fn is_focus_scrolled_away() -> Option<bool> {
     let active = document()?.active_element().filter(|_| !is_typing())?;
-    let column_rect = active.closest(".lead, .desk, .lesson-text").ok()??.get_bounding_client_rect();
+    let column_rect =
+        active.closest(".lead, .desk, .lesson-text").ok()??.get_bounding_client_rect();
     let focused_rect = active.get_bounding_client_rect();
     Some(column_rect.bottom() <= focused_rect.top() || focused_rect.bottom() <= column_rect.top())
 }
@@ -413,9 +415,10 @@ pub fn type_text(text: &str) -> bool {
     // `execCommand` is deprecated, but undo records no other edit by a script. An empty text deletes the selection.
     let (name, text) = if text.is_empty() { ("delete", "") } else { ("insertText", text) };
     let exec_command = Reflect::get(&document, &"execCommand".into()).ok();
-    let exec_command = exec_command.and_then(|exec_command| exec_command.dyn_into::<Function>().ok());
-    let result =
-        exec_command.and_then(|it| it.call3(&document, &name.into(), &false.into(), &text.into()).ok());
+    let exec_command =
+        exec_command.and_then(|exec_command| exec_command.dyn_into::<Function>().ok());
+    let result = exec_command
+        .and_then(|it| it.call3(&document, &name.into(), &false.into(), &text.into()).ok());
     result.is_some_and(|result| result.is_truthy())
 }
 
@@ -424,7 +427,8 @@ pub fn is_background_click(event: &web_sys::MouseEvent) -> bool {
     use wasm_bindgen::JsCast;
     const ACTIVE: &str = "button, select, input, a, [role=separator]";
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let is_interactive = target.is_some_and(|target| target.closest(ACTIVE).is_ok_and(|it| it.is_some()));
+    let is_interactive =
+        target.is_some_and(|target| target.closest(ACTIVE).is_ok_and(|it| it.is_some()));
     let selection = window().and_then(|window| window.get_selection().ok()?);
     !is_interactive && selection.is_none_or(|selection| selection.is_collapsed())
 }

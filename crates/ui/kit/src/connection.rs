@@ -87,7 +87,11 @@ pub struct Connection {
 
 impl Connection {
     /// Connects to an engine that has just started, and sends it `hello`.
-    pub fn open(hello: &Hello, on_update: Callback<Box<Update>>, frame: Callback<()>) -> Connection {
+    pub fn open(
+        hello: &Hello,
+        on_update: Callback<Box<Update>>,
+        frame: Callback<()>,
+    ) -> Connection {
         let on_update = Closure::<dyn Fn(Vec<u8>)>::new(move |bytes: Vec<u8>| {
             on_update.emit(Box::new(Update::from_bytes(&bytes)))
         });

@@ -42,7 +42,8 @@ pub fn trap_focus(event: &KeyboardEvent) {
     // Yew attaches its listeners at the root of the page, so `currentTarget` is of no use.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let dialog = target.and_then(|target| target.closest("[aria-modal=true]").ok()?);
-    let Some(focusable) = dialog.and_then(|dialog| dialog.query_selector_all(FOCUSABLE).ok()) else {
+    let Some(focusable) = dialog.and_then(|dialog| dialog.query_selector_all(FOCUSABLE).ok())
+    else {
         return;
     };
     let reachable_at = |index: u32| {
@@ -94,7 +95,9 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
             let is_focus_lost = active_element()
                 .is_none_or(|active| active.tag_name() == "BODY" || is_in_panel(&active));
             match before {
-                Some(before) if is_focus_lost && before.is_connected() => focus_element(Some(before)),
+                Some(before) if is_focus_lost && before.is_connected() => {
+                    focus_element(Some(before))
+                }
                 // The previous element was a button of a card that is gone, so return to that card's node.
                 Some(_) if is_focus_lost => browser::apply_focus_effect(&Effect::FocusNode),
                 _ => {}
@@ -108,7 +111,8 @@ pub fn use_overlay_focus(panel: &NodeRef, open: bool) {
 pub fn use_refocus_on_change<T: PartialEq + 'static>(panel: &NodeRef, open: bool, page: T) {
     let (panel, is_first_render) = (panel.clone(), use_mut_ref(|| true));
     use_effect_with(page, move |_| {
-        let Some(element) = panel.cast::<HtmlElement>().filter(|_| !is_first_render.replace(false)) else {
+        let Some(element) = panel.cast::<HtmlElement>().filter(|_| !is_first_render.replace(false))
+        else {
             return;
         };
         element.set_scroll_top(0);
@@ -172,14 +176,19 @@ pub fn step_among(event: &KeyboardEvent, kind: &str, near: bool) {
     // Yew attaches its listeners at the root of the page, so `currentTarget` is of no use.
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let current = target.and_then(|target| target.closest(kind).ok()?);
-    let siblings = current.as_ref().and_then(|current| current.parent_element()?.query_selector_all(kind).ok());
+    let siblings = current
+        .as_ref()
+        .and_then(|current| current.parent_element()?.query_selector_all(kind).ok());
     let (Some(current), Some(siblings)) = (current, siblings) else { return };
     let siblings: Vec<Element> =
         (0..siblings.length()).filter_map(|nth| siblings.item(nth)?.dyn_into().ok()).collect();
     let index = siblings.iter().position(|other| *other == current).unwrap_or(0) as i32;
     let in_order = || siblings.get((index + step).rem_euclid(siblings.len() as i32) as usize);
-    let next =
-        if near { nearest_in_direction(&current, &siblings, direction).or_else(in_order) } else { in_order() };
+    let next = if near {
+        nearest_in_direction(&current, &siblings, direction).or_else(in_order)
+    } else {
+        in_order()
+    };
     if let Some(next) = next {
         event.prevent_default();
         event.stop_propagation();

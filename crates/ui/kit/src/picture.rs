@@ -42,7 +42,8 @@ pub fn stage_svg() -> Option<String> {
     let background = document.body().and_then(|body| window_style(&body, "background-color"));
     // Draw the background as a rectangle: the content security policy allows no styles, even in the image from which a
     // PNG is made.
-    if let (Some(colour), Ok(backdrop)) = (background, document.create_element_ns(Some(SVG), "rect"))
+    if let (Some(colour), Ok(backdrop)) =
+        (background, document.create_element_ns(Some(SVG), "rect"))
     {
         for (name, value) in [("width", "100%"), ("height", "100%"), ("fill", &*colour)] {
             let _ = backdrop.set_attribute(name, value);

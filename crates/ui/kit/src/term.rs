@@ -259,7 +259,8 @@ fn term_wrapper(target: Option<EventTarget>) -> Option<Element> {
 /// Whether the focus moves within the same term and its card.
 fn focus_stays_within(event: &FocusEvent) -> bool {
     let to = event.related_target().and_then(|target| target.dyn_into::<Node>().ok());
-    term_wrapper(event.target()).is_some_and(|wrapper| to.is_some() && wrapper.contains(to.as_ref()))
+    term_wrapper(event.target())
+        .is_some_and(|wrapper| to.is_some() && wrapper.contains(to.as_ref()))
 }
 
 fn enter_card(event: &MouseEvent) {

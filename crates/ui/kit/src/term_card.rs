@@ -75,7 +75,8 @@ fn on_demo_click(
     close_and_refocus: &Callback<()>,
     dispatch: &Callback<Message>,
 ) -> Callback<MouseEvent> {
-    let (msg, close_and_refocus, dispatch) = (msg.clone(), close_and_refocus.clone(), dispatch.clone());
+    let (msg, close_and_refocus, dispatch) =
+        (msg.clone(), close_and_refocus.clone(), dispatch.clone());
     Callback::from(move |_| {
         close_and_refocus.emit(());
         // Close any dialog, so that the effect of the message is visible.

@@ -84,7 +84,8 @@ fn press(file: String, dispatch: Callback<Message>) -> Callback<KeyboardEvent> {
         // Ignore shortcuts, and keys that belong to an IME composition.
         let is_ignored =
             event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing();
-        let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>().filter(|_| !is_ignored) else {
+        let Some(field) = event.target_dyn_into::<HtmlTextAreaElement>().filter(|_| !is_ignored)
+        else {
             return;
         };
         let or_zero = |or_zero: Option<u32>| or_zero.unwrap_or_default();

@@ -76,9 +76,11 @@ pub fn tab(text: &str, (from, to): (u32, u32), unindent: bool) -> Option<TextEdi
         .map(|line| shift_line(line, unindent))
         .collect();
     let block = lines.join(&LINE_END);
-    let first_line_len = units[start..end].split(|&unit| unit == LINE_END).next().map_or(0, <[u16]>::len);
+    let first_line_len =
+        units[start..end].split(|&unit| unit == LINE_END).next().map_or(0, <[u16]>::len);
     let by = |new: usize, old: usize| new as i64 - old as i64;
-    let (first_shift, total_shift) = (by(lines[0].len(), first_line_len), by(block.len(), end - start));
+    let (first_shift, total_shift) =
+        (by(lines[0].len(), first_line_len), by(block.len(), end - start));
     let shifted = |at: usize, by: i64| (at as i64 + by).max(start as i64) as u32;
     (block != units[start..end]).then(|| TextEdit {
         from: start as u32,

@@ -95,8 +95,9 @@ fn focus_adjacent_line(body: &NodeRef, down: bool) -> bool {
     let active = body.owner_document().and_then(|it| it.active_element());
     let line = |nth: u32| lines.item(nth)?.dyn_into::<HtmlElement>().ok();
     let is_active = |nth: &u32| {
-        line(*nth)
-            .is_some_and(|line| active.as_ref().is_some_and(|focused| line.is_same_node(Some(focused))))
+        line(*nth).is_some_and(|line| {
+            active.as_ref().is_some_and(|focused| line.is_same_node(Some(focused)))
+        })
     };
     let Some(last) = lines.length().checked_sub(1) else { return false };
     let next = match ((0..=last).find(is_active), down) {

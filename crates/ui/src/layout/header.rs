@@ -76,14 +76,17 @@ fn open_copy_button(parts: &Parts, dispatch: &Callback<Message>) -> Html {
 fn position(parts: &Parts, class: &LessonPartView, dispatch: &Callback<Message>) -> Html {
     let challenge = parts.lesson_controls.iter().find_map(|it| it.challenge.as_ref());
     let open_lessons = Some(Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
-    let (prefix, title, open_list, detail) = match (&parts.course.header, &class.assignment, challenge) {
-        (Some(it), ..) => (&*it.prefix, &it.button.label, it.button.message.clone(), &*it.detail),
-        (_, Some(nav), _) => {
-            (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.position)
-        }
-        (_, _, Some(it)) => (&*it.position, &it.mechanism, open_lessons, ""),
-        _ => ("", &class.lesson, open_lessons, &*class.position),
-    };
+    let (prefix, title, open_list, detail) =
+        match (&parts.course.header, &class.assignment, challenge) {
+            (Some(it), ..) => {
+                (&*it.prefix, &it.button.label, it.button.message.clone(), &*it.detail)
+            }
+            (_, Some(nav), _) => {
+                (&*nav.position, &class.lesson, nav.list.message.clone(), &*class.position)
+            }
+            (_, _, Some(it)) => (&*it.position, &it.mechanism, open_lessons, ""),
+            _ => ("", &class.lesson, open_lessons, &*class.position),
+        };
     let hint = if class.assignment.is_some() { "assignment-back" } else { "lesson-title" };
     let name = html! { <>if !prefix.is_empty() { <span>{ prefix }</span> }<b>{ title }</b></> };
     html! {

@@ -218,7 +218,8 @@ pub(crate) fn use_ring_drag(
             // A click that was not made by a pointer has no position.
             let event = event.filter(|event| event.detail() != 0);
             let click_point = event.map(|event| stage_point(event.client_x(), event.client_y()));
-            let handle = click_point.and_then(|point| stage.slot_handle_at(point)).unwrap_or(handle);
+            let handle =
+                click_point.and_then(|point| stage.slot_handle_at(point)).unwrap_or(handle);
             dispatch.emit(handle.select_message(false));
         },
     );

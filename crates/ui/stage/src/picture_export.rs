@@ -84,7 +84,8 @@ async fn save(
     let detached_root = web_sys::window()?.document()?.create_element("div").ok()?;
     for (nth, frame) in captured.frames.iter().enumerate() {
         let props = still::props(captured, frame);
-        let renderer = yew::Renderer::<FrameView>::with_root_and_props(detached_root.clone(), props).render();
+        let renderer =
+            yew::Renderer::<FrameView>::with_root_and_props(detached_root.clone(), props).render();
         yield_to_browser().await;
         rendered.add(frame, &detached_root.inner_html());
         renderer.destroy();

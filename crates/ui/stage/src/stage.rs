@@ -66,8 +66,10 @@ pub fn StageView(props: &StageViewProps) -> Html {
         let menu_packet_id = menu_packet_id.clone();
         Callback::from(move |()| menu_packet_id.set(None))
     };
-    let menu_packet =
-        packets.flights.iter().find(|flight| packets.is_paused && Some(flight.id) == *menu_packet_id);
+    let menu_packet = packets
+        .flights
+        .iter()
+        .find(|flight| packets.is_paused && Some(flight.id) == *menu_packet_id);
     let card = stage.slot_selection.as_ref().and_then(|selection| selection.card.as_ref());
     let dragged_slots = stage.slot_selection.as_ref().filter(|selection| selection.card.is_none());
     html! {

@@ -126,7 +126,9 @@ pub(crate) fn use_tip(
         let action_count = *known.borrow();
         if let Some((target, trigger)) = next {
             // Do not show the same tooltip again when the focus returns after an action.
-            let is_repeat = last_shown.borrow().is_some_and(|(known, count_then)| known == target && count_then != action_count);
+            let is_repeat = last_shown
+                .borrow()
+                .is_some_and(|(known, count_then)| known == target && count_then != action_count);
             if is_repeat && trigger == TipTrigger::Focus {
                 return;
             }
@@ -184,9 +186,10 @@ fn tip_content(
         TooltipTarget::ReplicationLine(nth) => {
             stage.replication_lines.get(nth).map(|line| (line.tooltip.clone(), line.tip_at))
         }
-        TooltipTarget::PartitionLine(nth) => {
-            stage.partition_lines.get(nth).map(|partition| (partition.tooltip.clone(), partition.tip_at))
-        }
+        TooltipTarget::PartitionLine(nth) => stage
+            .partition_lines
+            .get(nth)
+            .map(|partition| (partition.tooltip.clone(), partition.tip_at)),
         TooltipTarget::Client => Some((stage.client.tooltip.clone(), stage.client.tip_at)),
     }
 }

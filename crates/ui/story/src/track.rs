@@ -94,7 +94,8 @@ pub(crate) fn Track(props: &TrackProps) -> Html {
             let mut pointers = pointers.borrow_mut();
             let x = pointers.down.remove(&event.pointer_id());
             pointers.pinched &= !pointers.down.is_empty();
-            if let Some(x) = x.filter(|_| pointers.is_seek_pending && event.type_() == "pointerup") {
+            if let Some(x) = x.filter(|_| pointers.is_seek_pending && event.type_() == "pointerup")
+            {
                 pointers.is_seek_pending = false;
                 dispatch.emit(Message::Playback(PlaybackMessage::Seek(timeline.time_at(x))));
             }
@@ -139,7 +140,8 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, dispatch: &Callba
         let (timeline, dispatch, track_ref) = (timeline.clone(), dispatch.clone(), track.clone());
         let on_wheel = Closure::<dyn FnMut(WheelEvent)>::new(move |event: WheelEvent| {
             // In an embed, the wheel scrolls the article unless Ctrl or Shift is held.
-            let is_embedded = track_ref.cast::<Element>().is_some_and(|it| it.matches(".framed *") == Ok(true));
+            let is_embedded =
+                track_ref.cast::<Element>().is_some_and(|it| it.matches(".framed *") == Ok(true));
             if is_embedded && !event.ctrl_key() && !event.shift_key() {
                 return;
             }
@@ -157,14 +159,16 @@ fn use_wheel(track: &NodeRef, timeline: &Shared<TimelineView>, dispatch: &Callba
         let element = track.cast::<Element>();
         if let Some(element) = &element {
             // Adding a listener does not fail.
-            let _ =
-                element.add_event_listener_with_callback("wheel", on_wheel.as_ref().unchecked_ref());
+            let _ = element
+                .add_event_listener_with_callback("wheel", on_wheel.as_ref().unchecked_ref());
         }
         move || {
             if let Some(element) = element {
                 // Removing a listener does not fail.
-                let _ = element
-                    .remove_event_listener_with_callback("wheel", on_wheel.as_ref().unchecked_ref());
+                let _ = element.remove_event_listener_with_callback(
+                    "wheel",
+                    on_wheel.as_ref().unchecked_ref(),
+                );
             }
         }
     });

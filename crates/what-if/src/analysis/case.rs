@@ -296,7 +296,11 @@ impl Case {
         let case = cases.iter().find(is_wanted).cloned().ok_or_else(|| {
             let mut known_ids: Vec<String> = cases.iter().take(MAX_LISTED).map(Case::id).collect();
             known_ids.extend((MAX_LISTED < cases.len()).then(|| "…".into()));
-            Error::UnknownChoice { name: "case".into(), value: id.into(), known: known_ids.join(", ") }
+            Error::UnknownChoice {
+                name: "case".into(),
+                value: id.into(),
+                known: known_ids.join(", "),
+            }
         })?;
         cluster
             .members
@@ -356,9 +360,10 @@ impl Case {
             }
             // Servers on one machine's loopback stand in for several hosts. The rule drops their packets, so that peers
             // notice nothing when they are killed, as in a power loss.
-            Fault::Lose => {
-                [Action::Rule(isolation(&nodes))].into_iter().chain(for_each_node(Action::Kill)).collect()
-            }
+            Fault::Lose => [Action::Rule(isolation(&nodes))]
+                .into_iter()
+                .chain(for_each_node(Action::Kill))
+                .collect(),
             Fault::Isolate => vec![Action::Rule(isolation(&nodes))],
             Fault::Pause(_) | Fault::Freeze => for_each_node(Action::Pause).collect(),
             // A script may already have stopped the nodes.

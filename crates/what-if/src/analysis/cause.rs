@@ -232,14 +232,19 @@ pub(super) fn lost_redirection(
 }
 
 /// Why writes fail although every slot has a running master.
-pub(super) fn write_refusal_cause(world: &World, impact: &Impact, wait_replicas: u32) -> Option<Cause> {
+pub(super) fn write_refusal_cause(
+    world: &World,
+    impact: &Impact,
+    wait_replicas: u32,
+) -> Option<Cause> {
     let (availability, survey) = (world.availability(), impact.survey(world));
     if !availability.spans.iter().all(|span| span.owner.is_some_and(|ix| survey.is_available(ix))) {
         return None;
     }
     let owners = || availability.owners().into_iter();
     let broken_slot = broken_migrations(world, &availability, &impact.unavailable).iter().next();
-    broken_slot.map(|slot| Cause::OpenSlot(slot.number()))
+    broken_slot
+        .map(|slot| Cause::OpenSlot(slot.number()))
         .or_else(|| owners().find(|ix| survey.lacks_good_replicas(*ix)).map(Cause::TooFewReplicas))
         .or_else(|| {
             owners()

@@ -115,7 +115,8 @@ pub(super) fn rejecting_masters(
     let (availability, mut probe) = (world.availability(), world.clone());
     let argv = |words: &[String]| Argv::new(words.iter().cloned().map(bytes::Bytes::from));
     let rejection = |ix: ContainerIx| {
-        let key = keys.iter().find(|key| availability.of(Slot::of(key.as_bytes())).owner == Some(ix))?;
+        let key =
+            keys.iter().find(|key| availability.of(Slot::of(key.as_bytes())).owner == Some(ix))?;
         let mut error = String::new();
         // A script may have changed the password, or started a node that has only its hash.
         for config in [world.node(ix)?.config()].into_iter().chain(cluster.configs().next()) {

@@ -231,13 +231,17 @@ impl Cluster {
         let mut extended = Cluster { spec: copy.spec().clone(), ..self.clone() };
         let Ok(recaptured) = self.recapture(copy) else { return extended };
         for member in recaptured.members.into_iter().filter(|it| self.member(it.ix).is_none()) {
-            if let Some(host) = recaptured.hosts.iter().find(|host| host.servers.contains(&member.ix)) {
+            if let Some(host) =
+                recaptured.hosts.iter().find(|host| host.servers.contains(&member.ix))
+            {
                 match extended.hosts.iter_mut().find(|existing| existing.name == host.name) {
                     Some(existing) => existing.servers.push(member.ix),
                     None => extended.hosts.push(Host { servers: vec![member.ix], ..host.clone() }),
                 }
             }
-            extended.members.insert(extended.members.partition_point(|it| it.ix < member.ix), member);
+            extended
+                .members
+                .insert(extended.members.partition_point(|it| it.ix < member.ix), member);
         }
         extended
     }
@@ -350,7 +354,8 @@ fn hash_tags(world: &World, availability: &SlotAvailability) -> BTreeMap<Contain
         let is_stable = |ix: &ContainerIx| {
             world.node(*ix).is_none_or(|it| it.cluster().migrating(slot).is_none())
         };
-        if let Some(owner) = availability.of(slot).owner.filter(|ix| is_stable(ix) || ALL_TAGS < number)
+        if let Some(owner) =
+            availability.of(slot).owner.filter(|ix| is_stable(ix) || ALL_TAGS < number)
         {
             tags.entry(owner).or_insert(tag);
         }

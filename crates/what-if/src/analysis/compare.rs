@@ -153,7 +153,13 @@ impl Comparison {
             .ok_or(Error::NoCluster)?;
         let fault = Fault::Pause(Millis(pause / 1000));
         let pause_case = Case::new(fault, Scope::Node, &master.name, vec![master.ix]);
-        Ok(Comparison { cluster: Arc::new(cluster), setting, cases: [case, pause_case], rows, seeds })
+        Ok(Comparison {
+            cluster: Arc::new(cluster),
+            setting,
+            cases: [case, pause_case],
+            rows,
+            seeds,
+        })
     }
 
     /// The run of a row's fault or pause with this seed, for replay.

@@ -46,7 +46,8 @@ pub(super) fn copy_spec(
             conf_of(ix)?.lines().find(|line| line.contains(" myself,")).map(str::to_owned)
         });
         let newer_lines: Vec<String> = newer_lines.collect();
-        spec.shared_nodes_conf = conf_of(master).map(|conf| shared_conf(&conf, &newer_lines).into());
+        spec.shared_nodes_conf =
+            conf_of(master).map(|conf| shared_conf(&conf, &newer_lines).into());
     }
     spec.namespaces.iter_mut().for_each(|namespace| namespace.dynamic_networks.clear());
     let host_of: BTreeMap<ContainerIx, &Host> =
@@ -112,7 +113,8 @@ fn shared_conf(conf: &str, newer: &[String]) -> String {
     let line = |line: &str| {
         let (id, old_fields) = line.split_once(' ').unwrap_or((line, ""));
         let new_fields = newer.get(id).unwrap_or(&old_fields);
-        let (address, rest) = (&old_fields[..address_end(old_fields)], &new_fields[address_end(new_fields)..]);
+        let (address, rest) =
+            (&old_fields[..address_end(old_fields)], &new_fields[address_end(new_fields)..]);
         let rest = rest.split(" [").next().unwrap_or(rest).replacen("myself,", "", 1);
         format!("{id} {address}{rest}\n")
     };

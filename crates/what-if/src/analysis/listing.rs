@@ -61,7 +61,8 @@ fn listed_lines(spec: &Spec) -> Vec<(ContainerIx, NodeLine)> {
         lines(spec.shared_nodes_conf.as_deref()).map(|line| (line.id, line)).gather();
     let listed = spec.servers().filter_map(|(ix, server)| {
         spec.container(ix).filter(|container| !container.starts_stopped)?.listed_address()?;
-        let own_line = lines(server.nodes_conf.as_deref()).find(|line| line.flags.has(Flags::MYSELF));
+        let own_line =
+            lines(server.nodes_conf.as_deref()).find(|line| line.flags.has(Flags::MYSELF));
         Some((ix, own_line.or_else(|| shared.remove(&server.node_id?))?))
     });
     listed.collect()

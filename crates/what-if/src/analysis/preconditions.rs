@@ -75,7 +75,8 @@ pub(super) fn check_endpoints(cluster: &Cluster, world: &World) -> Result<(), Er
         };
         cluster.members.iter().find(has_value)
     };
-    let Some(member) = member_with("cluster-announce-hostname", "").and(member_with(DIRECTIVE, "hostname"))
+    let Some(member) =
+        member_with("cluster-announce-hostname", "").and(member_with(DIRECTIVE, "hostname"))
     else {
         return Ok(());
     };
@@ -115,7 +116,8 @@ pub(super) fn check_writes(cluster: &Cluster, mut copy: World) -> Result<(), Err
     for master in cluster.masters() {
         let slot = master.hash_tag.as_ref().map(|tag| Slot::of(tag.as_bytes()));
         let master_writes = || writes.iter().filter(|(it, _)| *it == slot).map(|(_, write)| *write);
-        let acknowledged = master_writes().filter(|it| it.outcome == Outcome::Acknowledged).count() as u64;
+        let acknowledged =
+            master_writes().filter(|it| it.outcome == Outcome::Acknowledged).count() as u64;
         if acknowledged < cluster.write_rate * MEASURE_TIME.0 / 1000 * MIN_RATE / 100 {
             let error = master_writes().find_map(|write| write.reply()?.as_error());
             return Err(too_few_writes(cluster, master, acknowledged, error));

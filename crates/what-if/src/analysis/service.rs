@@ -27,7 +27,8 @@ pub(super) fn lacks_replicas(
         .filter(|ix| !unavailable.contains(ix))
         .filter_map(|ix| NodeState::of(world, ix));
     0 < required_replicas
-        && states.filter(|it| it.is_synced && it.master == Some(master)).count() < required_replicas as usize
+        && states.filter(|it| it.is_synced && it.master == Some(master)).count()
+            < required_replicas as usize
 }
 
 /// Measures downtime. It must be updated after every event and every tick.
@@ -80,7 +81,9 @@ impl DowntimeMeter {
         let (availability, required_replicas) = (world.availability(), self.wait_replicas);
         let is_down = |span: &SlotSpan| {
             !is_served(world, span)
-                || span.owner.is_some_and(|ix| lacks_replicas(world, ix, required_replicas, unavailable))
+                || span
+                    .owner
+                    .is_some_and(|ix| lacks_replicas(world, ix, required_replicas, unavailable))
         };
         let broken = broken_migrations(world, &availability, unavailable);
         self.unserved_slots =

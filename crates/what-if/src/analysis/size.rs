@@ -10,7 +10,8 @@ pub const MAX_AUTOMATIC: usize = 100;
 
 /// Whether the cluster is too large to search for a report's fix automatically.
 pub fn is_large_cluster(cluster: &Cluster) -> bool {
-    let open_slot_ends: usize = cluster.members.iter().map(|it| usize::from(it.state.open_slots)).sum();
+    let open_slot_ends: usize =
+        cluster.members.iter().map(|it| usize::from(it.state.open_slots)).sum();
     MAX_AUTOMATIC < cluster.members.len().max(open_slot_ends / 2)
 }
 

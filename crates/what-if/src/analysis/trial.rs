@@ -92,8 +92,10 @@ impl Limits {
         let restart = if impact.may_restart() { RESTART_TIME.0 } else { 0 };
         let detection = restart + 2 * timeout + 1500 + 4 * latency.0;
         let with_min_replicas = configs().filter(|config| 0 < config.min_replicas_to_write);
-        let lag =
-            with_min_replicas.map(|it| it.min_replicas_max_lag.min(600) * 1000 + 2500).max().unwrap_or(0);
+        let lag = with_min_replicas
+            .map(|it| it.min_replicas_max_lag.min(600) * 1000 + 2500)
+            .max()
+            .unwrap_or(0);
         let sync =
             configs().map(|it| it.repl_diskless_sync_delay.min(600) * 1000).max().unwrap_or(0);
         let stable = match impact.fault {
@@ -157,7 +159,10 @@ fn writers<'a>(cluster: &'a Cluster, world: &World, case: &Case) -> Vec<(&'a Mem
         affected.iter().find_map(|ix| cluster.master_of(*ix)).or(cluster.masters().next());
     let target_masters = failing().chain(nearest.filter(|_| failing().next().is_none()));
     let isolated = failing().filter(|_| case.fault == Fault::Isolate);
-    target_masters.map(|it| (it, outside)).chain(isolated.map(|it| (it, Place::Container(it.ix)))).collect()
+    target_masters
+        .map(|it| (it, outside))
+        .chain(isolated.map(|it| (it, Place::Container(it.ix))))
+        .collect()
 }
 
 impl Trial {
@@ -264,7 +269,9 @@ impl Trial {
         let mut outcome = self.outcome(cluster, causes);
         if let Some(applications) = self.applications.clone() {
             let downtime = match outcome.downtime {
-                Some(cluster_downtime) if RECOVERY_LIMIT < cluster_downtime && !self.impact.has_script => {
+                Some(cluster_downtime)
+                    if RECOVERY_LIMIT < cluster_downtime && !self.impact.has_script =>
+                {
                     Err(ClientCause::ClusterDown)
                 }
                 Some(_) => self.wait_for(&applications),

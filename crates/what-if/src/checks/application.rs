@@ -26,7 +26,8 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn application_restarted(&self) -> CheckValue {
         let failure = self.service_history.iter().find(|(at, availability)| {
-            self.since <= *at && availability.spans.iter().any(|span| span.status != SlotStatus::Served)
+            self.since <= *at
+                && availability.spans.iter().any(|span| span.status != SlotStatus::Served)
         });
         let mut later = self.entries().filter(|it| failure.is_some_and(|(at, _)| *at < it.at));
         CheckValue::Bool(

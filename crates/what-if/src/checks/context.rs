@@ -148,7 +148,10 @@ impl<'a> CheckContext<'a> {
         )
     }
     pub(super) fn master_of(&self, args: &[CheckValue]) -> CheckValue {
-        self.name_value(self.service_at(self.now).and_then(|availability| availability.of(slot_arg(args)).owner))
+        self.name_value(
+            self.service_at(self.now)
+                .and_then(|availability| availability.of(slot_arg(args)).owner),
+        )
     }
     pub(super) fn slots(&self, args: &[CheckValue]) -> CheckValue {
         let ix = self.find(text(args, 0));
@@ -163,7 +166,9 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn keys_in_slot(&self, args: &[CheckValue]) -> CheckValue {
         let slot = slot_arg(args);
-        let owner = self.service_at(self.now).and_then(|availability| self.world.node(availability.of(slot).owner?));
+        let owner = self
+            .service_at(self.now)
+            .and_then(|availability| self.world.node(availability.of(slot).owner?));
         number(owner.map_or(0, |node| node.keyspace().count_in_slot(slot)))
     }
     pub(super) fn masters(&self) -> CheckValue {
@@ -245,8 +250,12 @@ impl<'a> CheckContext<'a> {
         CheckValue::Bool(masters.any(|node| {
             let keys = || node.keyspace().entries().map(|(key, _)| key);
             let mut slots = SlotSet::EMPTY;
-            keys().filter(|key| contains_arg(key, 1)).for_each(|key| _ = slots.insert(Slot::of(key)));
-            keys().any(|key| contains_arg(key, 0) && !contains_arg(key, 1) && slots.contains(Slot::of(key)))
+            keys()
+                .filter(|key| contains_arg(key, 1))
+                .for_each(|key| _ = slots.insert(Slot::of(key)));
+            keys().any(|key| {
+                contains_arg(key, 0) && !contains_arg(key, 1) && slots.contains(Slot::of(key))
+            })
         }))
     }
     pub(super) fn total_keys(&self) -> CheckValue {
@@ -262,7 +271,9 @@ impl<'a> CheckContext<'a> {
     }
     pub(super) fn imported_atomically(&self, args: &[CheckValue]) -> CheckValue {
         let slot = slot_arg(args);
-        let owner = self.service_at(self.now).and_then(|availability| self.world.node(availability.of(slot).owner?));
+        let owner = self
+            .service_at(self.now)
+            .and_then(|availability| self.world.node(availability.of(slot).owner?));
         CheckValue::Bool(owner.into_iter().flat_map(Node::slot_migrations).any(|job| {
             let is_done = matches!(job.state, JobState::Completed | JobState::Success);
             is_done && job.is_import && job.slots.contains(slot)

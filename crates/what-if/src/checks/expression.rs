@@ -57,17 +57,20 @@ impl Expression {
         match self {
             Expression::Literal(_) | Expression::Used(_) => false,
             Expression::Call(function, operands) => {
-                function.reads_history && is_unproven() || operands.iter().any(|it| it.is_unknown(context))
+                function.reads_history && is_unproven()
+                    || operands.iter().any(|it| it.is_unknown(context))
             }
             Expression::Answered(_) => is_unproven(),
             Expression::Not(inner) => inner.is_unknown(context),
             Expression::Logical(a, is_and, b) => {
-                let decides = |it: &Expression| !it.is_unknown(context) && it.holds(context) != *is_and;
+                let decides =
+                    |it: &Expression| !it.is_unknown(context) && it.holds(context) != *is_and;
                 (a.is_unknown(context) || b.is_unknown(context)) && !decides(a) && !decides(b)
             }
             // A count is a lower bound, which is enough if it already exceeds the other side.
             Expression::Compare(a, _, b) => [(a, b), (b, a)].iter().any(|(side, other)| {
-                side.is_unknown(context) && (side.is_computed() || side.value(context) <= other.value(context))
+                side.is_unknown(context)
+                    && (side.is_computed() || side.value(context) <= other.value(context))
             }),
             Expression::Within(inner, span) => {
                 is_unproven() && context.moments(*span).any(|at| inner.is_unknown(&context.at(at)))
@@ -116,7 +119,9 @@ impl Expression {
                 let order = values.and_then(|(a, b)| a.partial_cmp(&b));
                 order.is_some_and(|order| orderings.contains(&order))
             }
-            Expression::Within(inner, span) => context.moments(*span).any(|at| inner.holds(&context.at(at))),
+            Expression::Within(inner, span) => {
+                context.moments(*span).any(|at| inner.holds(&context.at(at)))
+            }
         })
     }
 
@@ -128,12 +133,14 @@ impl Expression {
         let exists = match args.first() {
             // A node that is yet to be added owns no slots and has not failed, but it has no host or master.
             Some(CheckValue::Text(name))
-                if function.takes_node && (function.result_name.is_some() || self.is_computed()) =>
+                if function.takes_node
+                    && (function.result_name.is_some() || self.is_computed()) =>
             {
                 context.find(name).is_some()
             }
             Some(CheckValue::Number(slot))
-                if self.is_computed() && function.args.first() == Some(&ExpressionType::KeyOrSlot) =>
+                if self.is_computed()
+                    && function.args.first() == Some(&ExpressionType::KeyOrSlot) =>
             {
                 (0..i64::from(Slot::COUNT)).contains(slot)
             }
@@ -176,10 +183,12 @@ impl Expression {
 
     fn own_name(&self) -> Option<(NameKind, &str)> {
         let (kind, literal) = match self {
-            Expression::Call(function, operands) if function.takes_node => match operands.first()? {
-                Expression::Literal(first) => (NameKind::Node, first),
-                _ => return None,
-            },
+            Expression::Call(function, operands) if function.takes_node => {
+                match operands.first()? {
+                    Expression::Literal(first) => (NameKind::Node, first),
+                    _ => return None,
+                }
+            }
             Expression::Compare(a, _, b) => match (&**a, &**b) {
                 (Expression::Call(function, _), Expression::Literal(other))
                 | (Expression::Literal(other), Expression::Call(function, _)) => {

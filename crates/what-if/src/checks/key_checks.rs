@@ -204,6 +204,7 @@ fn request_share(context: &CheckContext<'_>, master: ContainerIx) -> usize {
     let total = owners.into_iter().map(counts).fold([0, 0], |a, b| [a[0] + b[0], a[1] + b[1]]);
     // The hot key and all other keys get one half each, if there are both.
     let groups = counts(master).into_iter().zip(total).filter(|(_, group_total)| 0 < *group_total);
-    let shares: Vec<f64> = groups.map(|(count, group_total)| count as f64 / group_total as f64).collect();
+    let shares: Vec<f64> =
+        groups.map(|(count, group_total)| count as f64 / group_total as f64).collect();
     (100.0 * shares.iter().sum::<f64>() / shares.len().max(1) as f64).round() as usize
 }

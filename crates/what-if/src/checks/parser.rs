@@ -210,7 +210,9 @@ impl Parser {
             {
                 literal(self.value(name, values)?, ExpressionType::Text)
             }
-            Some(ExpressionToken::Text(text)) => literal(CheckValue::Text(text), ExpressionType::Text),
+            Some(ExpressionToken::Text(text)) => {
+                literal(CheckValue::Text(text), ExpressionType::Text)
+            }
             Some(ExpressionToken::Symbol("(")) => {
                 let inner = self.parse_or()?;
                 if !self.eat(")") {
@@ -243,7 +245,8 @@ impl Parser {
             "never" | "answered" => {
                 let word = self.one_of("wrong-answer", &ANSWERS)?;
                 let expression = Expression::Answered(word);
-                let expression = if name == "never" { Expression::Not(expression.into()) } else { expression };
+                let expression =
+                    if name == "never" { Expression::Not(expression.into()) } else { expression };
                 return Ok((expression, ExpressionType::Bool));
             }
             "used" => {
@@ -271,7 +274,9 @@ impl Parser {
         for (nth, kind) in word.args.iter().enumerate() {
             let is_separated = nth == 0 || self.eat(",");
             args.push(
-                self.argument(*kind)?.filter(|_| is_separated).ok_or_else(|| self.usage_error(word))?,
+                self.argument(*kind)?
+                    .filter(|_| is_separated)
+                    .ok_or_else(|| self.usage_error(word))?,
             );
         }
         if !word.args.is_empty() && !self.eat(")") {

@@ -56,8 +56,9 @@ pub fn tokens(text: &str, line: usize) -> Result<Vec<ExpressionToken>, LessonErr
             // `2.5 s` is two words but one duration.
             let next = after.trim_start();
             let unit_len = next.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(next.len());
-            let duration_us =
-                (0 < unit_len).then(|| parse_duration(&format!("{raw}{}", &next[..unit_len]))).flatten();
+            let duration_us = (0 < unit_len)
+                .then(|| parse_duration(&format!("{raw}{}", &next[..unit_len])))
+                .flatten();
             match duration_us.filter(|_| first.is_ascii_digit()) {
                 Some(span) => {
                     found.push(ExpressionToken::Duration(span));

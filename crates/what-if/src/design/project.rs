@@ -113,7 +113,9 @@ pub fn script(design: &Design, lang: Lang) -> String {
     }
     if let Some((first, others)) = design.nodes.split_first() {
         let (address, port) = (host_address(first.host), first.port);
-        lines.extend(others.iter().map(|node| format!("{} meet {address} {port}", cluster_command(node))));
+        lines.extend(
+            others.iter().map(|node| format!("{} meet {address} {port}", cluster_command(node))),
+        );
     }
     // Wait until the replicas know all slots: a spare replica that learns of a master's slots late may take it for an
     // orphaned master and migrate.
@@ -121,14 +123,21 @@ pub fn script(design: &Design, lang: Lang) -> String {
         |port| design.nodes.iter().filter(|it| it.role == Role::Replica(Some(port))).count();
     if design.masters().any(|master| 1 < replicas(master.port)) {
         lines.extend(design.nodes.iter().filter(|it| it.role != Role::Master).map(|node| {
-            format!("until {} info | grep -q cluster_state:ok; do sleep 1; done", cluster_command(node))
+            format!(
+                "until {} info | grep -q cluster_state:ok; do sleep 1; done",
+                cluster_command(node)
+            )
         }));
     }
     for node in &design.nodes {
         if let Role::Replica(Some(port)) = node.role
             && let Some(master) = design.node(port)
         {
-            let replicate = format!("{} replicate \"$({} myid)\"", cluster_command(node), cluster_command(master));
+            let replicate = format!(
+                "{} replicate \"$({} myid)\"",
+                cluster_command(node),
+                cluster_command(master)
+            );
             lines.push(format!("until {replicate} | grep -q OK; do sleep 1; done"));
         }
     }

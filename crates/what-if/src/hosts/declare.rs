@@ -118,8 +118,9 @@ fn servers_named(
     let all: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
     let display_names = server_names::of(spec, &all);
     let named = spec.servers().zip(&display_names);
-    let found =
-        named.filter(|((ix, server), display_names)| *display_names == name || has_name(spec, *ix, server, name));
+    let found = named.filter(|((ix, server), display_names)| {
+        *display_names == name || has_name(spec, *ix, server, name)
+    });
     let (found, names): (Vec<ContainerIx>, Vec<String>) =
         found.map(|((ix, _), display_names)| (ix, display_names.clone())).unzip();
     match found.len() {

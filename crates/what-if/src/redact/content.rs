@@ -85,7 +85,8 @@ impl Content {
 
     pub(super) fn visit(&mut self, visit: &mut dyn FnMut(Item<'_>)) {
         visit_spec(&mut self.recording.spec, visit);
-        if let Some(lab_context) = self.recording.context.as_mut().filter(|it| !it.files.is_empty()) {
+        if let Some(lab_context) = self.recording.context.as_mut().filter(|it| !it.files.is_empty())
+        {
             let mut files = lab_context.files.iter().map(|it| (it.0.into(), it.1.into())).gather();
             visit(Item::Files(&mut files));
             lab_context.files = Files::from(files);

@@ -152,7 +152,9 @@ impl Secrets {
     /// Adds the passwords of a script or a project's file.
     #[inline(never)]
     pub(super) fn find_in(&mut self, text: &str) {
-        for candidate in candidates(text, &|it| self.is_source(it)).iter().filter(|it| it.is_certain) {
+        for candidate in
+            candidates(text, &|it| self.is_source(it)).iter().filter(|it| it.is_certain)
+        {
             let is_quoted = text[..candidate.range.start].ends_with('\'');
             let has_variable =
                 !is_quoted && references(&candidate.value).any(|it| self.defined.has(it));
@@ -170,7 +172,8 @@ impl Secrets {
     fn add_sources(&mut self, text: &str, candidate: &Candidate) {
         let (mut sources, mut is_part): (Vec<&str>, _) = (Vec::new(), false);
         if has_command(&candidate.value) {
-            let command = text[candidate.range.start..].split([')', '\n']).next().unwrap_or_default();
+            let command =
+                text[candidate.range.start..].split([')', '\n']).next().unwrap_or_default();
             let mut words =
                 command.split([' ', '(', '`', '<', '"', '\'']).filter(|it| !it.is_empty());
             if words.clone().any(|it| ["echo", "printf"].contains(&it)) {
@@ -244,7 +247,11 @@ impl Secrets {
             Item::Argv(words) => self.replace_words(words, |it| map_arguments(it, placeholder)),
             Item::Variables(variables) => {
                 for (name, value) in variables {
-                    *value = if self.is_source(name) { replace_whole(value) } else { self.replace(value) };
+                    *value = if self.is_source(name) {
+                        replace_whole(value)
+                    } else {
+                        self.replace(value)
+                    };
                 }
             }
             Item::Server(server) => {

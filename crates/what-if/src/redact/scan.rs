@@ -158,7 +158,8 @@ impl Keyword<'_> {
         // A YAML anchor, alias, block or collection.
         let is_syntax =
             after.starts_with(": ") && rest.starts_with(['&', '*', '|', '>', '[', '{', '#']);
-        candidate.is_certain &= may_be_secret(&candidate.value) && !is_syntax && !rest.starts_with('(');
+        candidate.is_certain &=
+            may_be_secret(&candidate.value) && !is_syntax && !rest.starts_with('(');
         Some(candidate)
     }
 

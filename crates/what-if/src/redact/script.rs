@@ -184,7 +184,8 @@ impl Usage {
                 && !argument.contains("\\\"")
             {
                 let inside = range.start + 1..range.end - 1;
-                let script = argument.strip_prefix(QUOTES).and_then(|it| it.strip_suffix(&argument[..1]));
+                let script =
+                    argument.strip_prefix(QUOTES).and_then(|it| it.strip_suffix(&argument[..1]));
                 edits.extend(
                     script
                         .filter(|it| !it.contains(&argument[..1]))

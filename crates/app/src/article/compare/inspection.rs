@@ -54,7 +54,8 @@ pub(super) fn is_unchecked(
     if is_inspection(&source.text) {
         let mut nodes =
             shown.iter().filter_map(|it| it.split_once(" [cluster]")?.0.rsplit_once(':'));
-        let is_printed_port = |port: &str| printed.iter().any(|it| it.contains(&format!(":{port} [cluster]")));
+        let is_printed_port =
+            |port: &str| printed.iter().any(|it| it.contains(&format!(":{port} [cluster]")));
         return source.commands.is_empty()
             && (!source.errors.is_empty() || nodes.all(|it| is_printed_port(it.1)));
     }

@@ -70,8 +70,10 @@ impl Line {
     }
 
     pub(super) fn has_same_numbering(&self, printed: &Line) -> bool {
-        let [numbering, printed_numbering] = [self, printed].map(|it| split_numbering(&it.text).0.split_whitespace());
-        numbering.clone().next().is_none() && self.has_wildcards() || numbering.eq(printed_numbering)
+        let [numbering, printed_numbering] =
+            [self, printed].map(|it| split_numbering(&it.text).0.split_whitespace());
+        numbering.clone().next().is_none() && self.has_wildcards()
+            || numbering.eq(printed_numbering)
     }
 
     pub(super) fn has_detail_of(&self, printed: &Line) -> bool {
@@ -240,12 +242,19 @@ impl<'a> LineNormalizer<'a> {
         let count = if is_short { words.len().min(100) } else { 0 };
         for (at, word) in old.split_inclusive(separator).enumerate().take(count) {
             let printed_word = std::mem::replace(&mut words[at], word);
-            if word.trim().is_empty() || printed_word.trim().is_empty() || !matches_printed(&words.concat()) {
+            if word.trim().is_empty()
+                || printed_word.trim().is_empty()
+                || !matches_printed(&words.concat())
+            {
                 words[at] = printed_word;
             }
         }
         let text = format!("{prefix}{}", words.concat());
-        let mark = if comment.is_empty() || matches_printed(&format!("{text}{comment}")) { "" } else { " #" };
+        let mark = if comment.is_empty() || matches_printed(&format!("{text}{comment}")) {
+            ""
+        } else {
+            " #"
+        };
         format!("{text}{mark}{comment}")
     }
 

@@ -43,7 +43,8 @@ pub(super) fn match_article_order(
         return printed;
     }
     let count = printed.len();
-    let Some((_, is_tail)) = source.without_truncation().filter(|_| count < untruncated.len()) else {
+    let Some((_, is_tail)) = source.without_truncation().filter(|_| count < untruncated.len())
+    else {
         return sorted(source, shown, printed);
     };
     let mut wanted: Vec<Line> =
@@ -236,14 +237,18 @@ fn positions(shown: &[Line], entries: &[&[Line]]) -> Vec<usize> {
             let mut unplaced = (0..entries.len()).filter(|at| entry_rows[*at].is_none());
             let is_whole = |at: &usize| {
                 let mut lines = entries[*at].iter().zip(row..);
-                lines.all(|(it, row)| shown.get(row).is_some_and(|shown_line| shown_line.matches(it)))
+                lines.all(|(it, row)| {
+                    shown.get(row).is_some_and(|shown_line| shown_line.matches(it))
+                })
             };
             let mut owners =
                 (0..entries.len()).filter(|at| entries[*at].iter().any(|it| line.matches(it)));
             let entry = match pass {
                 0 if line.has_wildcards() => None,
                 0 => unplaced.find(is_whole),
-                1 => owners.next().filter(|at| owners.next().is_none() && entry_rows[*at].is_none()),
+                1 => {
+                    owners.next().filter(|at| owners.next().is_none() && entry_rows[*at].is_none())
+                }
                 2 => unplaced.find(|at| line.matches(&entries[*at][0])),
                 _ if owners.next().is_some() => None,
                 _ => unplaced.max_by_key(|at| similarity(line, &entries[*at][0])),

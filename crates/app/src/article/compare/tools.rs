@@ -183,7 +183,8 @@ pub(super) fn compose_row(line: &str) -> Option<String> {
         Some(first.parse::<u16>().ok()?..=last.parse().ok()?)
     };
     let published = words.iter().filter(|it| !it.contains("::")).filter_map(|it| {
-        let (host_ports, container_ports) = it.rsplit_once(':')?.1.trim_end_matches("/tcp").split_once("->")?;
+        let (host_ports, container_ports) =
+            it.rsplit_once(':')?.1.trim_end_matches("/tcp").split_once("->")?;
         Some(range(host_ports)?.zip(range(container_ports)?))
     });
     let mut ports: Vec<_> = published.flatten().take(MAX_PORTS).collect();

@@ -37,9 +37,9 @@ pub(super) fn read<'a>(commands: &[&'a Command]) -> Vec<Step<'a>> {
             address(&command.target).or_else(|| Some(name("", command.target.parse().ok()?)));
         step.server = match prompt {
             // The prompt of a redis-cli in a container does not name the container.
-            Some(prompt_server) => {
-                previous.filter(|it| prompt_server.host.is_empty() && it.port == prompt_server.port).or(Some(prompt_server))
-            }
+            Some(prompt_server) => previous
+                .filter(|it| prompt_server.host.is_empty() && it.port == prompt_server.port)
+                .or(Some(prompt_server)),
             None if step.words.first().is_some_and(|it| it.eq_ignore_ascii_case("cluster")) => {
                 previous
             }

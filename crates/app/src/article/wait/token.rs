@@ -171,8 +171,14 @@ fn first(text: &str) -> Option<(usize, Token)> {
                 && !(word.is_ascii() && rest.starts_with(|it: char| it.is_ascii_alphabetic()))
         })
     });
-    let unknown = (leading_run(|it| it.is_ascii_alphabetic()).len().max(letter.len_utf8()), Token::Other);
-    Some(known_words.map(|(word, token)| (word.len(), *token)).max_by_key(|it| it.0).unwrap_or(unknown))
+    let unknown =
+        (leading_run(|it| it.is_ascii_alphabetic()).len().max(letter.len_utf8()), Token::Other);
+    Some(
+        known_words
+            .map(|(word, token)| (word.len(), *token))
+            .max_by_key(|it| it.0)
+            .unwrap_or(unknown),
+    )
 }
 
 /// Joins the last tokens if they are parts of one number or duration. A range becomes its upper end.

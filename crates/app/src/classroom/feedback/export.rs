@@ -25,7 +25,9 @@ pub(crate) fn wrong_answer_row(
         ..
     } = *common;
     let wording = LessonWording::new(
-        exercise.for_student(name, &value_seed(variant, attempt_seed)).unwrap_or_else(|_| exercise.clone()),
+        exercise
+            .for_student(name, &value_seed(variant, attempt_seed))
+            .unwrap_or_else(|_| exercise.clone()),
     );
     let (mut question, answer) =
         (wording.question(part, example), wording.mistake(lang, part, example));

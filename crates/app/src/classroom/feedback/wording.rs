@@ -101,9 +101,10 @@ impl LessonWording {
                 let Task::Predict(predict) = &lesson_part.task else { return None };
                 (&predict.question, &predict.choices.get(*choice)?.0)
             }
-            AnswerValue::Why(choice) => {
-                (&lesson_part.why_question()?.question, lesson_part.why_question()?.choices.get(*choice)?)
-            }
+            AnswerValue::Why(choice) => (
+                &lesson_part.why_question()?.question,
+                lesson_part.why_question()?.choices.get(*choice)?,
+            ),
             AnswerValue::Typed(index, typed) => {
                 let questions = self.lesson.questions(part);
                 return Some((self.plain(part, Some(&questions.get(*index)?.text)), typed.clone()));

@@ -49,8 +49,9 @@ impl Adjustment {
     }
 
     fn row(&self, owners: &Owners, table: &ScoreTable<'_>) -> Option<usize> {
-        let has_sent =
-            |receipts: &Vec<(usize, Sender)>| receipts.iter().any(|it| Some(&it.1) == self.sender.as_ref());
+        let has_sent = |receipts: &Vec<(usize, Sender)>| {
+            receipts.iter().any(|it| Some(&it.1) == self.sender.as_ref())
+        };
         let by_sender = || owners.receipts.iter().position(has_sent);
         match &self.listed_as {
             Some(identity) => owners.directory.locate(identity).or_else(by_sender),
@@ -113,7 +114,8 @@ impl Grader {
             let Some(row) = adjustment.row(&owners, table) else { continue };
             match &adjustment.value {
                 AdjustedValue::Comment(_)
-                    if shown_assignment.is_some_and(|it| !ids.is_empty() && !ids.contains(&it.id)) => {}
+                    if shown_assignment
+                        .is_some_and(|it| !ids.is_empty() && !ids.contains(&it.id)) => {}
                 AdjustedValue::Comment(text) => table.students[row].comment.clone_from(text),
                 AdjustedValue::Score { exercise, percent } => {
                     if let Some(column) = table.position(self.column(exercise)) {

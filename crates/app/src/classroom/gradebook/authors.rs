@@ -61,8 +61,10 @@ impl Evidence {
         if named_authors.is_empty() {
             named_authors.clone_from(&named);
         }
-        named_authors.extend(claims.iter().filter(|it| it.sent.is_typed()).filter_map(|it| it.sent.row));
-        let submitting_authors: Vec<usize> = rows.iter().copied().filter(|row| named_authors.contains(row)).collect();
+        named_authors
+            .extend(claims.iter().filter(|it| it.sent.is_typed()).filter_map(|it| it.sent.row));
+        let submitting_authors: Vec<usize> =
+            rows.iter().copied().filter(|row| named_authors.contains(row)).collect();
         match submitting_authors.len() {
             0 if named_authors.is_empty() => self.by_nickname(&rows, typed),
             0 => {

@@ -93,7 +93,9 @@ impl Grader {
             let mut receipts = owners.receipts[row].iter().map(|it| key(&self.book.receipts[it.0]));
             let by_work = receipts.find_map(|it| by_receipt.get(&it).copied());
             match owners.identity(row) {
-                Some(identity) => new_owners.directory.locate(identity).or_else(by_name).or(by_work),
+                Some(identity) => {
+                    new_owners.directory.locate(identity).or_else(by_name).or(by_work)
+                }
                 None => by_work.or_else(by_name),
             }
         };

@@ -49,12 +49,17 @@ impl Directory {
 
     /// The student whom a row of this or an earlier table describes.
     pub(super) fn locate(&self, identity: &Identity) -> Option<usize> {
-        self.by_identifier(identity).or_else(|| self.by_account(identity)).or_else(|| self.by_name(identity))
+        self.by_identifier(identity)
+            .or_else(|| self.by_account(identity))
+            .or_else(|| self.by_name(identity))
     }
 
     /// The student with this account, unless the name is a classmate's.
     pub(super) fn by_account(&self, identity: &Identity) -> Option<usize> {
-        self.by_account.get(&identity.account?).copied().filter(|row| self.may_be_called(*row, identity))
+        self.by_account
+            .get(&identity.account?)
+            .copied()
+            .filter(|row| self.may_be_called(*row, identity))
     }
 
     /// The student with this ID or email address, unless the name is a classmate's.
@@ -62,7 +67,10 @@ impl Directory {
         let find = |text| single_student(self.roster.index().with_identifier(text));
         let by_id = find(&identity.id)
             .filter(|row| MIN_ID_LENGTH <= identity.id.len() && !self.students[*row].id.is_empty());
-        by_id.into_iter().chain(find(&identity.email)).find(|row| self.may_be_called(*row, identity))
+        by_id
+            .into_iter()
+            .chain(find(&identity.email))
+            .find(|row| self.may_be_called(*row, identity))
     }
 
     /// The only student with this name, unless something shows that they are a namesake.
@@ -72,8 +80,11 @@ impl Directory {
             let row = *namesakes.get(nth).filter(|_| namesakes.len() == count)?;
             return (self.students[row] == *identity).then_some(row);
         }
-        let row =
-            if namesakes.is_empty() { self.roster.find(&identity.name)? } else { single_student(&namesakes)? };
+        let row = if namesakes.is_empty() {
+            self.roster.find(&identity.name)?
+        } else {
+            single_student(&namesakes)?
+        };
         let listed = &self.students[row];
         let differ = |a: &str, b: &str| {
             MIN_ID_LENGTH <= a.len().min(b.len())

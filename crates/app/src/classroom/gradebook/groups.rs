@@ -25,7 +25,8 @@ pub(super) fn find_groups(
     unnumbered
         .chain(named_after_groups(directory, receipts))
         .chain(
-            receipts.iter()
+            receipts
+                .iter()
                 .filter_map(|it| Some((it.index, group_prefix(directory, &it.receipt.submitter)?))),
         )
         .chain(shared_by_members(directory, receipts))
@@ -33,10 +34,14 @@ pub(super) fn find_groups(
 }
 
 /// The files with a group's name. Any name counts as one if most files are named after no student.
-fn named_after_groups(directory: &Directory, receipts: &[ResolvedReceipt<'_>]) -> Vec<(usize, String)> {
+fn named_after_groups(
+    directory: &Directory,
+    receipts: &[ResolvedReceipt<'_>],
+) -> Vec<(usize, String)> {
     let submitters = receipts.iter().map(|it| (it, &it.receipt.submitter));
-    let named: Vec<_> =
-        submitters.filter(|(_, identity)| identity.account.is_some() && !identity.name.is_empty()).collect();
+    let named: Vec<_> = submitters
+        .filter(|(_, identity)| identity.account.is_some() && !identity.name.is_empty())
+        .collect();
     let mut unlisted = named.clone();
     unlisted.retain(|(it, identity)| {
         directory.roster.index().named(&identity.name).is_empty()
@@ -46,7 +51,9 @@ fn named_after_groups(directory: &Directory, receipts: &[ResolvedReceipt<'_>]) -
         let student = directory.by_account(identity).map(|row| &directory.students[row].name);
         // With anonymous marking, all files have the same word for a name.
         student.is_some_and(|name| !name.is_empty() && shared_words(name, &identity.name).0 == 0)
-            && unlisted.iter().all(|(_, it)| it.name != identity.name || it.account == identity.account)
+            && unlisted
+                .iter()
+                .all(|(_, it)| it.name != identity.name || it.account == identity.account)
     };
     let are_groups =
         named.len() < 2 * unlisted.len() && unlisted.iter().any(|it| has_another_s_number(it.1));

@@ -286,11 +286,15 @@ impl Grader {
             work.any(|it| self.findings(it).is_none() || self.origin(it) == Some(linked.id))
         };
         let reconcile = |(index, saved): (usize, &SavedAssignment)| {
-            if saved.id != linked.id || (linked.id == 0 && columns(&saved.exercises) != linked_columns) {
+            if saved.id != linked.id
+                || (linked.id == 0 && columns(&saved.exercises) != linked_columns)
+            {
                 return None;
             }
-            let others =
-                saved.exercises.iter().filter(|key| linked_columns.iter().all(|it| it != self.column(key)));
+            let others = saved
+                .exercises
+                .iter()
+                .filter(|key| linked_columns.iter().all(|it| it != self.column(key)));
             Some((
                 index,
                 linked.exercises.iter().chain(others.filter(is_handed_in)).cloned().collect(),
@@ -346,7 +350,9 @@ impl Grader {
                 };
                 let entries = ids.filter_map(|id| by_id.get(id).copied());
                 let entry_statuses = entries.map(|entry| match self.status(entry) {
-                    InputStatus::Graded if !counts_for_row(entry.id) => (InputStatus::Withheld, None),
+                    InputStatus::Graded if !counts_for_row(entry.id) => {
+                        (InputStatus::Withheld, None)
+                    }
                     status => (status, Some(entry)),
                 });
                 // A link with several exercises gets the worst status among the selected ones.

@@ -217,7 +217,8 @@ impl Grader {
 
     /// The rows of an exercise's detailed table.
     pub(crate) fn details(&self, exercise: &Lesson) -> DetailRows {
-        let is_for_exercise = |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
+        let is_for_exercise =
+            |entry: &&GradebookEntry| self.column(&entry.exercise) == exercise.digest;
         let row = |it: &GradebookEntry| (it.name.clone(), Ok(job_key(it.id, &exercise.digest)));
         let mut rows: Vec<_> = self.book.entries.iter().filter(is_for_exercise).map(row).collect();
         // If there is only one exercise, a damaged hand-in must be for it.
@@ -225,7 +226,9 @@ impl Grader {
             || (!rows.is_empty() && rows.len() == self.book.entries.len())
         {
             rows.extend(self.book.unreadable.iter().filter_map(|(source, error)| match error {
-                InputError::HandIn(hand_in_error) => Some((source.clone(), Err(hand_in_error.clone()))),
+                InputError::HandIn(hand_in_error) => {
+                    Some((source.clone(), Err(hand_in_error.clone())))
+                }
                 _ => None,
             }));
         }

@@ -60,14 +60,20 @@ impl Grader {
         student: &StudentScores<'a>,
     ) -> Vec<OutsideWork<'a>> {
         let assignment = &self.book.assignments[index];
-        let is_from_assignment = |entry: &&&GradebookEntry| self.origin(entry) == Some(assignment.id);
+        let is_from_assignment =
+            |entry: &&&GradebookEntry| self.origin(entry) == Some(assignment.id);
         let has_assigned_work = student.entries.iter().flatten().any(|it| is_from_assignment(&it));
         let mut found: Vec<OutsideWork<'a>> = Vec::new();
         for column in &student.entries {
-            let best =
-                column.iter().filter(is_from_assignment).map(|it| self.percent_value(it)).max().unwrap_or(0);
-            for &entry in
-                column.iter().filter(|it| !is_from_assignment(it) && self.includes_exercise(assignment, it))
+            let best = column
+                .iter()
+                .filter(is_from_assignment)
+                .map(|it| self.percent_value(it))
+                .max()
+                .unwrap_or(0);
+            for &entry in column
+                .iter()
+                .filter(|it| !is_from_assignment(it) && self.includes_exercise(assignment, it))
             {
                 let (decision, origin) = (self.decision(entry, assignment.id), self.origin(entry));
                 if decision.is_none() && self.percent_value(entry) <= best {

@@ -87,7 +87,11 @@ impl Owners {
         }
     }
 
-    fn new(directory: Directory, resolved: &[ResolvedReceipt<'_>], choices: &[OwnerChoice]) -> Owners {
+    fn new(
+        directory: Directory,
+        resolved: &[ResolvedReceipt<'_>],
+        choices: &[OwnerChoice],
+    ) -> Owners {
         let decisions: Decisions<'_> =
             choices.iter().filter_map(|it| Some((&it.subject, it.decision.as_ref()?))).gather();
         let groups = find_groups(&directory, resolved);
@@ -117,28 +121,37 @@ impl Owners {
         owners
     }
 
-    fn ask_for_senders(&mut self, matched_receipts: &mut [MatchedReceipt<'_>], decisions: &Decisions<'_>) {
+    fn ask_for_senders(
+        &mut self,
+        matched_receipts: &mut [MatchedReceipt<'_>],
+        decisions: &Decisions<'_>,
+    ) {
         let mut questions: BTreeMap<Sender, OwnerQuestion> = BTreeMap::new();
         for matched in matched_receipts {
             let subject = Subject::Sender(matched.sender.clone());
             let counts_for = match decisions.get(&subject) {
-                Some(Decision::Student(identity)) => self.directory.locate(identity).map(|row| vec![row]),
+                Some(Decision::Student(identity)) => {
+                    self.directory.locate(identity).map(|row| vec![row])
+                }
                 // A later roster may have the student.
                 Some(Decision::LeftOut) if matched.row.is_none() => Some(Vec::new()),
                 _ if matched.row.is_some() => continue,
                 _ => None,
             };
             matched.row = counts_for.iter().flatten().next().copied();
-            let question = questions.entry(matched.sender.clone()).or_insert_with(|| OwnerQuestion {
-                label: matched.label.clone(),
-                typed_name: matched.received.typed_name().to_owned(),
-                path: matched.received.receipt.path.clone(),
-                is_answered: counts_for.is_some(),
-                counts_for,
-                ..OwnerQuestion::default()
-            });
+            let question =
+                questions.entry(matched.sender.clone()).or_insert_with(|| OwnerQuestion {
+                    label: matched.label.clone(),
+                    typed_name: matched.received.typed_name().to_owned(),
+                    path: matched.received.receipt.path.clone(),
+                    is_answered: counts_for.is_some(),
+                    counts_for,
+                    ..OwnerQuestion::default()
+                });
             question.subjects.insert(subject);
-            question.exercises.extend(matched.received.entries.iter().map(|it| it.exercise.clone()));
+            question
+                .exercises
+                .extend(matched.received.entries.iter().map(|it| it.exercise.clone()));
         }
         self.questions.extend(questions.into_values());
     }
@@ -150,7 +163,8 @@ impl Owners {
     ) -> Vec<(usize, MatchedReceipt<'a>)> {
         let (mut keys, mut seen) = (BTreeMap::new(), BTreeSet::new());
         for matched in matched_receipts.iter().filter(|it| it.row.is_none()) {
-            let key = keys.entry(matched.sender.clone()).or_insert_with(|| student_key(&matched.label));
+            let key =
+                keys.entry(matched.sender.clone()).or_insert_with(|| student_key(&matched.label));
             if seen.insert(key.clone()) {
                 self.unlisted_names.push(matched.label.clone());
             }
@@ -254,7 +268,8 @@ impl Grader {
                 let entries = receipt.entries.iter().filter_map(|id| by_id.get(id).copied());
                 ResolvedReceipt { index, receipt, entries: entries.collect() }
             });
-            let resolved: Vec<ResolvedReceipt<'_>> = resolved.filter(|it| !it.entries.is_empty()).collect();
+            let resolved: Vec<ResolvedReceipt<'_>> =
+                resolved.filter(|it| !it.entries.is_empty()).collect();
             let owners = Arc::new(Owners::new(Directory::new(roster), &resolved, &book.choices));
             *cached = Derived {
                 entries,

@@ -71,7 +71,8 @@ pub(crate) struct SavedAssignment {
 impl SavedAssignment {
     /// Its index in another state of its gradebook. One from before there were ids is known by its exercises.
     pub(crate) fn position_in(&self, assignments: &[SavedAssignment]) -> Option<usize> {
-        let same = assignments.iter().position(|it| it.id == self.id && it.exercises == self.exercises);
+        let same =
+            assignments.iter().position(|it| it.id == self.id && it.exercises == self.exercises);
         same.or_else(|| assignments.iter().position(|it| it.id == self.id && it.id != 0))
     }
 

@@ -87,7 +87,9 @@ impl Grader {
     /// The teacher's decision on an entry for the assignment with this id: true if accepted, false if declined.
     pub(super) fn decision(&self, entry: &GradebookEntry, assignment: u32) -> Option<bool> {
         let mut decisions = self.book.accepted.iter();
-        decisions.find(|it| (it.entry, it.assignment) == (entry.id, assignment)).map(|it| it.is_accepted)
+        decisions
+            .find(|it| (it.entry, it.assignment) == (entry.id, assignment))
+            .map(|it| it.is_accepted)
     }
 
     pub(crate) fn is_accepted(&self, entry: &GradebookEntry) -> bool {

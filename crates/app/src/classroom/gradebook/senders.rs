@@ -84,7 +84,8 @@ pub(super) fn find_senders<'a>(
     let mut names_by_account: BTreeMap<Option<Account>, BTreeSet<String>> = BTreeMap::new();
     let mut numbered_scopes = BTreeSet::new();
     for received in resolved {
-        let (submitted_by, typed) = (&received.receipt.submitter, student_key(received.typed_name()));
+        let (submitted_by, typed) =
+            (&received.receipt.submitter, student_key(received.typed_name()));
         for (path, _) in received.path_components() {
             names_by_path.entry(path).or_default().insert(typed.clone());
         }
@@ -125,7 +126,11 @@ fn from_account<'a>(
         (received.receipt, received.typed_name());
     let earlier_row = listed_as.as_ref().map(|it| directory.locate(it));
     let has_accounts = directory.has_accounts_like(account);
-    let (row, basis) = match (directory.by_identifier(submitted_by), directory.by_account(submitted_by), earlier_row) {
+    let (row, basis) = match (
+        directory.by_identifier(submitted_by),
+        directory.by_account(submitted_by),
+        earlier_row,
+    ) {
         (Some(row), ..) => (Some(row), Basis::Number),
         (_, Some(row), Some(Some(other))) if row != other => (None, Basis::Number),
         (_, Some(row), _) => (Some(row), Basis::Number),
@@ -141,8 +146,11 @@ fn from_account<'a>(
         },
     };
     // Canvas writes a name without spaces and capitals.
-    let prefers_typed = matches!(account, Account::Canvas(_)) && is_same_name(typed, &submitted_by.name);
-    let label = if prefers_typed || submitted_by.name.is_empty() { typed } else { &submitted_by.name }.to_owned();
+    let prefers_typed =
+        matches!(account, Account::Canvas(_)) && is_same_name(typed, &submitted_by.name);
+    let label =
+        if prefers_typed || submitted_by.name.is_empty() { typed } else { &submitted_by.name }
+            .to_owned();
     MatchedReceipt {
         received,
         sender: Sender::Account(account, student_key(&submitted_by.name)),
@@ -165,7 +173,8 @@ fn without_account<'a>(
     let (row, basis) = match in_row.or_else(|| in_path.find(|rows| !rows.is_empty())) {
         Some(rows) => {
             let is_namesake = |row: &usize| directory.students[*row].namesake.is_some();
-            let typed_namesake = by_typed.filter(|row| rows.contains(row) && rows.iter().all(is_namesake));
+            let typed_namesake =
+                by_typed.filter(|row| rows.contains(row) && rows.iter().all(is_namesake));
             (single_student(&rows).or(typed_namesake), Basis::Name)
         }
         None => (by_typed, Basis::TypedName),
@@ -200,7 +209,9 @@ fn separate_accounts(all: &mut [MatchedReceipt<'_>], has_roster: bool) {
         }
     }
     for matched in all {
-        let (Some(account), receipt) = (matched.account(), matched.received.receipt) else { continue };
+        let (Some(account), receipt) = (matched.account(), matched.received.receipt) else {
+            continue;
+        };
         let is_contested = (matched.received.scopes())
             .flat_map(|scope| &claims[&(scope, student_of(matched))])
             .any(|(other, basis)| *other != account && *basis <= matched.basis);

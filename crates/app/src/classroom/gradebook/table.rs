@@ -69,7 +69,9 @@ impl StudentScores<'_> {
     pub(crate) fn exact_mean(&self, columns: &[usize]) -> Option<f64> {
         let graded = |column: usize| self.best[column]?.exact_percent();
         exact_mean(
-            columns.iter().map(|it| self.overrides[*it].map(|adjusted| adjusted as f64).or(graded(*it))),
+            columns
+                .iter()
+                .map(|it| self.overrides[*it].map(|adjusted| adjusted as f64).or(graded(*it))),
         )
     }
 }
@@ -196,9 +198,11 @@ impl Grader {
         let assigned = assigned.filter(|it| !self.is_unused(it.0)).flat_map(|(_, assignment)| {
             let known = assignment.exercises.iter().filter_map(|key| self.catalog.find(key));
             let digests: Vec<&str> = known.map(|exercise| exercise.digest.as_str()).collect();
-            let with_hand_ins = digests.iter().filter(|digest| loose_digests.remove(**digest)).count();
-            let is_used =
-                assignment.has_points || 0 < with_hand_ins || used_assignments.contains(&assignment.id);
+            let with_hand_ins =
+                digests.iter().filter(|digest| loose_digests.remove(**digest)).count();
+            let is_used = assignment.has_points
+                || 0 < with_hand_ins
+                || used_assignments.contains(&assignment.id);
             if is_used { digests } else { Vec::new() }
         });
         let mut seen = BTreeSet::new();

@@ -64,9 +64,10 @@ impl Grader {
                 .find(|it| it.account.is_some());
             let rows = match &submitter {
                 _ if directory.students.is_empty() => Vec::new(),
-                Some(identity) => directory
-                    .locate(identity)
-                    .map_or_else(|| directory.roster.index().named(&identity.name), |row| vec![row]),
+                Some(identity) => directory.locate(identity).map_or_else(
+                    || directory.roster.index().named(&identity.name),
+                    |row| vec![row],
+                ),
                 None => directory.in_file_name(source, ""),
             };
             UnreadInput { source, error, rows, has_account: submitter.is_some() }
@@ -98,7 +99,8 @@ impl Grader {
     ) -> Vec<Option<UnknownScore>> {
         let (roster, owners, unread) = (self.roster(), self.owners(), self.unread_inputs());
         let reason = |(row, student): (usize, &StudentScores<'_>)| {
-            let student_inputs: Vec<_> = unread.iter().filter(|it| it.rows.contains(&row)).collect();
+            let student_inputs: Vec<_> =
+                unread.iter().filter(|it| it.rows.contains(&row)).collect();
             let has_work = columns.iter().any(|it| !student.entries[*it].is_empty())
                 || self.has_withheld_work(&owners, table, columns, row);
             let is_decided = columns.iter().any(|it| student.overrides[*it].is_some())
@@ -136,7 +138,8 @@ impl Grader {
         row: usize,
     ) -> bool {
         let row_questions = owners.questions.iter().filter(|it| it.submitters.contains(&row));
-        row_questions.flat_map(|it| &it.exercises)
+        row_questions
+            .flat_map(|it| &it.exercises)
             .filter_map(|it| table.position(self.column(it)))
             .any(|it| columns.contains(&it))
     }

@@ -30,7 +30,8 @@ pub(super) fn plan(
             }
             Some(screen)
         };
-        let mut screens: Vec<_> = chapter.screens.iter().enumerate().filter_map(plan_screen).collect();
+        let mut screens: Vec<_> =
+            chapter.screens.iter().enumerate().filter_map(plan_screen).collect();
         // A challenge is often solved together after the students' turn.
         for index in (1..screens.len()).rev() {
             if screens[index].paragraphs == screens[index - 1].paragraphs {

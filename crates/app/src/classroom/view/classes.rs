@@ -31,7 +31,8 @@ pub(crate) fn draw(session: &Session) -> Option<ClassesView> {
 fn tab(session: &Session) -> ClassesView {
     let (lang, lesson_state, classroom) = (session.page.lang, &session.lessons, &session.classroom);
     if lesson_state.library().is_empty() {
-        let status = word(lang, if lesson_state.has_load_failed { "map-failed" } else { "map-loading" });
+        let status =
+            word(lang, if lesson_state.has_load_failed { "map-failed" } else { "map-loading" });
         return ClassesView::List(Box::new(ClassList { status, ..list(session, Vec::new()) }));
     }
     let (state, own) = (&classroom.state.classes, own_exercises(classroom));

@@ -19,12 +19,15 @@ pub fn draw(session: &Session) -> Option<AuthorView> {
     }
     let (lang, draft) = (session.page.lang, session.exercise_draft.as_ref()?);
     let statuses = session.draft_check_statuses();
-    let all_checks =
-        |predicate: fn(&CheckStatus) -> bool| statuses.iter().all(predicate) && !statuses.is_empty();
+    let all_checks = |predicate: fn(&CheckStatus) -> bool| {
+        statuses.iter().all(predicate) && !statuses.is_empty()
+    };
     let goals = draft.checks.iter().zip(&statuses).filter(|(check, _)| !check.is_invariant);
-    let has_open_goal = goals.clone().any(|(_, status)| matches!(status, CheckStatus::Evaluated(false, _)));
+    let has_open_goal =
+        goals.clone().any(|(_, status)| matches!(status, CheckStatus::Evaluated(false, _)));
     let rules_hold = draft.checks.iter().zip(&statuses).filter(|(check, _)| check.is_invariant);
-    let rules_hold = rules_hold.clone().all(|(_, status)| matches!(status, CheckStatus::Evaluated(true, _)));
+    let rules_hold =
+        rules_hold.clone().all(|(_, status)| matches!(status, CheckStatus::Evaluated(true, _)));
     let is_solved = all_checks(|status| matches!(status, CheckStatus::Evaluated(_, Some(true))));
     let has_invalid = statuses.iter().any(|status| matches!(status, CheckStatus::Invalid(_)));
     let start_id = match (goals.count(), has_open_goal, rules_hold) {
@@ -103,21 +106,26 @@ fn suggested_checks(session: &Session, draft: &ExerciseDraft) -> Vec<DraftCheck>
     candidates.extend(host_checks(lang, run, &names));
     for name in &names {
         let args = [("who", Arg::from(name.as_str()))];
-        let mut add = |id: &str, expression: String| candidates.push(check(lang, id, &expression, &args));
+        let mut add =
+            |id: &str, expression: String| candidates.push(check(lang, id, &expression, &args));
         add("author-is-master", format!("role(\"{name}\") == master"));
         add("author-is-replica", format!("role(\"{name}\") == replica"));
         add("author-has-replica", format!("replicas(\"{name}\") > 0"));
         add("author-no-slots", format!("slots(\"{name}\") == 0"));
         add("author-has-key", format!("keys(\"{name}\") > 0"));
     }
-    let rule = |id, expression: &str| DraftCheck { is_invariant: true, ..check(lang, id, expression, &[]) };
+    let rule = |id, expression: &str| DraftCheck {
+        is_invariant: true,
+        ..check(lang, id, expression, &[])
+    };
     let rules = [
         rule("author-no-takeover", "not used TAKEOVER"),
         rule("author-no-loss", "lost_writes == 0"),
         rule("author-no-clusterdown", "never CLUSTERDOWN"),
     ];
-    let is_new =
-        |suggested: &DraftCheck| draft.checks.iter().all(|existing| existing.condition != suggested.condition);
+    let is_new = |suggested: &DraftCheck| {
+        draft.checks.iter().all(|existing| existing.condition != suggested.condition)
+    };
     let is_false = |suggested: &DraftCheck| {
         matches!(
             session.draft_check_status(draft, &suggested.condition),
@@ -153,7 +161,12 @@ fn key_checks(lang: Lang, run: &Run, draft: &ExerciseDraft) -> Vec<DraftCheck> {
         if let Some(owner) = run.world().availability().of(Slot::of(key.as_bytes())).owner {
             let owner_name = run.name_of(owner);
             let args = [("key", key.into()), ("who", owner_name.as_str().into())];
-            checks.push(check(lang, "author-key-on", &format!("{master} == \"{owner_name}\""), &args));
+            checks.push(check(
+                lang,
+                "author-key-on",
+                &format!("{master} == \"{owner_name}\""),
+                &args,
+            ));
         }
     }
     checks.push(check(lang, "author-keys-together", "keys_together >= 3", &[]));
@@ -203,7 +216,11 @@ fn host_checks(lang: Lang, run: &Run, names: &[String]) -> Vec<DraftCheck> {
 }
 
 fn check(lang: Lang, id: &str, expression: &str, args: &[(&'static str, Arg)]) -> DraftCheck {
-    DraftCheck { description: text(lang, id, args), condition: expression.to_owned(), is_invariant: false }
+    DraftCheck {
+        description: text(lang, id, args),
+        condition: expression.to_owned(),
+        is_invariant: false,
+    }
 }
 
 /// The servers to suggest checks for: all if there are few, otherwise the selected one or the first few.

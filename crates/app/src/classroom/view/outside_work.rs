@@ -95,8 +95,11 @@ fn prompt(lang: Lang, grader: &Grader, work: &OutsideWork<'_>) -> Prompt {
     };
     let results: Vec<String> = work.entries.iter().map(result).collect();
     let results = names(results.iter().map(String::as_str), results.len());
-    let args =
-        [("who", student_names.into()), ("assignment", assignment.into()), ("results", results.into())];
+    let args = [
+        ("who", student_names.into()),
+        ("assignment", assignment.into()),
+        ("results", results.into()),
+    ];
     let mut sentences = vec![text(lang, "points-outside", &args)];
     if work.entries.iter().filter_map(|it| grader.findings(it)).any(|it| !it.solutions.is_empty()) {
         sentences.push(word(lang, "feedback-solution-opened"));

@@ -176,7 +176,12 @@ fn summarize_actions(action_texts: &[&str]) -> String {
     format!("{}{}", repeats.join(", "), if has_more { ", …" } else { "" })
 }
 
-fn mistake_text(lang: Lang, exercise: &Lesson, grade: &Grade, task_mistake: &TaskMistake) -> String {
+fn mistake_text(
+    lang: Lang,
+    exercise: &Lesson,
+    grade: &Grade,
+    task_mistake: &TaskMistake,
+) -> String {
     match task_mistake {
         TaskMistake::Refused(action, description) => format!("{action}: {description}"),
         TaskMistake::BrokenRule(action, nth) => {
@@ -264,7 +269,11 @@ pub(crate) fn bars(exercise: &Lesson, class_results: &ClassResults) -> Vec<Predi
         let part_guesses = || guesses.iter().filter(|guess| guess.part == part);
         let choice = |(nth, (description, _)): (usize, &(String, _))| {
             let guessed = part_guesses().filter(|guess| guess.predicted == Some(nth)).count();
-            (plain(description), guessed, part_guesses().filter(|guess| guess.outcome == Some(nth)).count())
+            (
+                plain(description),
+                guessed,
+                part_guesses().filter(|guess| guess.outcome == Some(nth)).count(),
+            )
         };
         let choices = predict.choices.iter().enumerate().map(choice).collect();
         Some(PredictionBars {
@@ -272,7 +281,13 @@ pub(crate) fn bars(exercise: &Lesson, class_results: &ClassResults) -> Vec<Predi
             choices,
         })
     };
-    exercise.parts.iter().enumerate().skip(exercise.steps().start).filter_map(bars_of_part).collect()
+    exercise
+        .parts
+        .iter()
+        .enumerate()
+        .skip(exercise.steps().start)
+        .filter_map(bars_of_part)
+        .collect()
 }
 
 /// The table's headline, such as `Two masters down at once: 25 of 29 solved`.

@@ -37,7 +37,8 @@ fn open_dialog(session: &Session) -> ClassroomView {
     let (done, total) = (classroom.results.0.len(), classroom.count());
     let (sort_column, is_reversed) = classroom.sort_order;
     let columns = COLUMNS.iter().enumerate();
-    let columns = columns.map(|(nth, id)| (word(lang, id), (nth == sort_column).then_some(is_reversed)));
+    let columns =
+        columns.map(|(nth, id)| (word(lang, id), (nth == sort_column).then_some(is_reversed)));
     let scores = chosen.map(|item| classroom.grader.task_scores(item)).unwrap_or_default();
     let mut rows =
         chosen.map(|item| rows(lang, item, &classroom.results, &scores)).unwrap_or_default();
@@ -63,7 +64,8 @@ fn open_dialog(session: &Session) -> ClassroomView {
         present: chosen.map(|item| Message::Lessons(LessonsMessage::Present(item.id.clone()))),
         is_own: classroom.chosen_own().is_some(),
         removal_notice: classroom.teacher_storage.last_removed.as_ref().map(|item| {
-            let args = [("title", item.title.as_str().into()), ("count", item.hand_ins.len().into())];
+            let args =
+                [("title", item.title.as_str().into()), ("count", item.hand_ins.len().into())];
             text(lang, "classroom-taken", &args)
         }),
         qr_code: address.and_then(qr::of),
@@ -77,7 +79,8 @@ fn open_dialog(session: &Session) -> ClassroomView {
             .filter(|_| done != 0)
             .map(|item| bars(item, &classroom.results))
             .unwrap_or_default(),
-        csv: match chosen.filter(|_| done != 0 && done == total && !classroom.grader.is_provisional) {
+        csv: match chosen.filter(|_| done != 0 && done == total && !classroom.grader.is_provisional)
+        {
             Some(item) => graded_csv(lang, item, &classroom.results, &classroom.grader),
             None => String::new(),
         },
@@ -184,7 +187,9 @@ fn status(session: &Session) -> String {
         Some(_) if classroom.count() == 0 => word(lang, "classroom-empty"),
         Some(exercise) => headline(lang, exercise, &classroom.results),
         None if classroom.count() == 0 => word(lang, "classroom-choose"),
-        None if lesson_state.library().is_empty() && !lesson_state.has_load_failed => word(lang, "map-loading"),
+        None if lesson_state.library().is_empty() && !lesson_state.has_load_failed => {
+            word(lang, "map-loading")
+        }
         None => word(lang, "classroom-unknown"),
     }
 }

@@ -67,9 +67,12 @@ pub(crate) fn move_traffic(context: &mut Context<'_>, beside: Option<ContainerIx
     };
     let (default_place, mut access) = access(run);
     // Where the host reaches no server, the traffic stays in whichever container it has started in.
-    let is_cut_off = matches!(current_place, Place::Container(ix) if client_side::is_cut_off(run, ix));
-    let at = beside
-        .map_or(if default_place == Place::Host || is_cut_off { default_place } else { current_place }, Place::Container);
+    let is_cut_off =
+        matches!(current_place, Place::Container(ix) if client_side::is_cut_off(run, ix));
+    let at = beside.map_or(
+        if default_place == Place::Host || is_cut_off { default_place } else { current_place },
+        Place::Container,
+    );
     access.seeds.splice(..0, beside);
     if at != current_place {
         let action = SetTraffic { traffic: traffic(run).cloned(), access }.action(at);

@@ -37,5 +37,6 @@ pub(crate) fn percent(run: &Run, is_from_control: bool, is_moving_range: bool) -
     let moved = slot_count(&progress.moved);
     let total = progress.planned.as_deref().map_or(moved, slot_count);
     let duration_us = now.micros_since(progress.started_at) * total as u64 / moved.max(1) as u64;
-    (is_from_control || MIN_TYPED_SLOTS <= total).then_some((duration_us * 100 / MOVE_US).clamp(25, 5_000))
+    (is_from_control || MIN_TYPED_SLOTS <= total)
+        .then_some((duration_us * 100 / MOVE_US).clamp(25, 5_000))
 }

@@ -83,7 +83,8 @@ impl Pins {
             return;
         }
         let earlier_index = self.earlier.iter().position(|(it, _)| *it == scope);
-        let keys = earlier_index.map_or_else(|| scope.preset.clone(), |it| self.earlier.swap_remove(it).1);
+        let keys =
+            earlier_index.map_or_else(|| scope.preset.clone(), |it| self.earlier.swap_remove(it).1);
         self.earlier.push((replace(&mut self.scope, scope), take(&mut self.keys)));
         self.set(keys);
         self.scope.first.clone().into_iter().for_each(|key| self.select(&key, None));

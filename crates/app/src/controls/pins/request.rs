@@ -126,7 +126,8 @@ impl Request {
     /// Whether a running `redis-cli` would treat the request as a new one does.
     fn can_use(&self, run: &Run, client: ClientId) -> bool {
         let world = run.world();
-        let client_operations = || world.history().operations().rev().filter(|it| it.client == client);
+        let client_operations =
+            || world.history().operations().rev().filter(|it| it.client == client);
         let has_mode = client_operations().any(|it| {
             ["readonly", "multi", "asking", "select"]
                 .iter()
@@ -164,7 +165,8 @@ fn last_master(run: &Run, slot: Slot) -> Option<ContainerIx> {
     let cli_operations =
         || run.world().history().operations().rev().filter(|it| it.kind == ClientKind::RedisCli);
     let is_readonly = |client| {
-        cli_operations().any(|it| it.client == client && it.command[0].eq_ignore_ascii_case(b"readonly"))
+        cli_operations()
+            .any(|it| it.client == client && it.command[0].eq_ignore_ascii_case(b"readonly"))
     };
     let last = cli_operations().find(|it| it.slot() == Some(slot) && !is_readonly(it.client))?;
     last.attempts.iter().find(|it| it.error_code() != Some("MOVED"))?.node
@@ -173,7 +175,8 @@ fn last_master(run: &Run, slot: Slot) -> Option<ContainerIx> {
 fn command(run: &Run, key: &[u8], operation: KeyOperation, value: &str) -> Words {
     let details = run.find_key(key);
     let expires = details.as_ref().is_some_and(|it| it.expires.is_some());
-    let (name, arguments): (&str, &[&str]) = match (operation, details.and_then(|it| it.type_name)) {
+    let (name, arguments): (&str, &[&str]) = match (operation, details.and_then(|it| it.type_name))
+    {
         (KeyOperation::Write, _) if expires => ("SET", &[value, "KEEPTTL"]),
         (KeyOperation::Write, _) => ("SET", &[value]),
         (KeyOperation::Delete, _) => ("DEL", &[]),

@@ -36,7 +36,8 @@ struct RunCounts {
 
 impl Playground {
     pub(crate) fn restore(browser: &BrowserState) -> Playground {
-        let stored_tab = browser.local_storage.get(TAB_KEY).and_then(|name| ControlTab::named(name));
+        let stored_tab =
+            browser.local_storage.get(TAB_KEY).and_then(|name| ControlTab::named(name));
         let is_first_screen =
             stored_tab.is_none() && !browser.local_storage.contains_key(ALL_TOOLS_KEY);
         Playground {

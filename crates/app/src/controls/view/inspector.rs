@@ -162,7 +162,9 @@ fn log(lang: Lang, run: &Run, member: &Member) -> TabView {
     lines.reverse();
     let logged = until(run.index().logged(member.ix), log.len());
     let last = &logged[logged.len().saturating_sub(MAX_LINES / 2)..];
-    let format_line = |&log_index: &usize| log[log_index].logged().map(|line| line.format(log[log_index].at) + "\n");
+    let format_line = |&log_index: &usize| {
+        log[log_index].logged().map(|line| line.format(log[log_index].at) + "\n")
+    };
     if lines.is_empty() {
         TabView::Empty(word(lang, "log-none"))
     } else {

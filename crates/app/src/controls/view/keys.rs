@@ -76,7 +76,8 @@ fn value(
     ];
     let owns_slot = member.own_entry().is_some_and(|table_entry| table_entry.slots.contains(slot));
     let masters = members.0.iter().filter(|other| {
-        let is_master = other.own_entry().is_some_and(|table_entry| table_entry.flags.has(Flags::MASTER));
+        let is_master =
+            other.own_entry().is_some_and(|table_entry| table_entry.flags.has(Flags::MASTER));
         owns_slot && is_master && other.is_responsive() && other.ix != member.ix && other.has_met()
     });
     let number = slot.number();

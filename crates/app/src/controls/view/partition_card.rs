@@ -68,12 +68,17 @@ fn choices(
         (PartitionEffect::Delay, "harm-slow"),
         (PartitionEffect::PacketLoss, "harm-lose"),
     ];
-    let effect_buttons = effect_buttons.map(|(option, id)| labelled(id, PartitionMessage::Effect(option), Some(option) == effect));
+    let effect_buttons = effect_buttons
+        .map(|(option, id)| labelled(id, PartitionMessage::Effect(option), Some(option) == effect));
     let direction_buttons = match &pair {
         Some((one, other)) if scope == Scope::Pair => {
             let direction_buttons = [CutDirection::Both, CutDirection::Out, CutDirection::In];
             direction_buttons.map(|option| {
-                choice(option.between(one, other), PartitionMessage::Direction(option), option == direction)
+                choice(
+                    option.between(one, other),
+                    PartitionMessage::Direction(option),
+                    option == direction,
+                )
             })
         }
         _ => [
@@ -86,15 +91,19 @@ fn choices(
     let mut rows = vec![effect_buttons.to_vec(), direction_buttons.to_vec()];
     if is_drawing || pair.is_some() {
         let scopes = [(Scope::Others, "scope-others"), (Scope::Pair, "scope-pair")];
-        let mut scopes =
-            scopes.map(|(option, id)| labelled(id, PartitionMessage::Scope(option), option == scope));
+        let mut scopes = scopes
+            .map(|(option, id)| labelled(id, PartitionMessage::Scope(option), option == scope));
         scopes[1].message = scopes[1].message.take().filter(|_| pair.is_some());
         rows.push(scopes.to_vec());
     }
     rows
 }
 
-fn direction_description(lang: Lang, direction: CutDirection, effect: Option<PartitionEffect>) -> String {
+fn direction_description(
+    lang: Lang,
+    direction: CutDirection,
+    effect: Option<PartitionEffect>,
+) -> String {
     match (direction, effect) {
         (_, Some(PartitionEffect::Delay)) => word(lang, "harm-slow-says"),
         (_, Some(PartitionEffect::PacketLoss)) => word(lang, "harm-lose-says"),

@@ -50,35 +50,42 @@ pub(crate) struct PartitionExplainer<'a> {
 
 impl<'a> PartitionExplainer<'a> {
     fn reaches(&self, one: usize, other: usize) -> bool {
-        let is_open = !self.blocked_links.blocks(one, other) && !self.blocked_links.blocks(other, one);
+        let is_open =
+            !self.blocked_links.blocks(one, other) && !self.blocked_links.blocks(other, one);
         one == other || is_open && self.members.0[other].is_responsive()
     }
     /// The indices in `members` of the responsive nodes on one side of the partition.
     fn side(&self, is_cut_off: bool) -> Vec<usize> {
         let members = self.members.0.iter().enumerate();
         let is_running = |member: &Member| member.is_responsive();
-        let is_on_side = |member: &Member| self.partition.cut_off.contains(&member.ix) == is_cut_off;
+        let is_on_side =
+            |member: &Member| self.partition.cut_off.contains(&member.ix) == is_cut_off;
         members.filter(|(_, m)| is_running(m) && is_on_side(m)).map(|(index, _)| index).collect()
     }
     /// The first master with slots on a side.
     fn voter(&self, is_cut_off: bool) -> Option<Voter<'a>> {
         let members = &self.members.0;
-        let has_slots =
-            |index: &usize| members[*index].own_entry().is_some_and(|entry| !entry.slots.is_empty());
+        let has_slots = |index: &usize| {
+            members[*index].own_entry().is_some_and(|entry| !entry.slots.is_empty())
+        };
         let index = self.side(is_cut_off).into_iter().find(has_slots)?;
         let master = &members[index];
         let table = master.entries();
         let masters =
             table.iter().filter(|entry| entry.flags.has(Flags::MASTER) && !entry.slots.is_empty());
-        let is_reachable = |id| self.members.index_of(id).is_some_and(|other| self.reaches(index, other));
-        let (reached, unreached): (Vec<_>, Vec<_>) = masters.partition(|entry| is_reachable(entry.id));
+        let is_reachable =
+            |id| self.members.index_of(id).is_some_and(|other| self.reaches(index, other));
+        let (reached, unreached): (Vec<_>, Vec<_>) =
+            masters.partition(|entry| is_reachable(entry.id));
         let (master_entry, id) = (master.own_entry()?, master.id?);
         let first_slot = master_entry.slots.ranges().first().map(|(first_slot, _)| *first_slot)?;
         let successor = members.iter().find(|other| {
             let supersedes = |entry: &NodeTableEntry| {
                 master_entry.config_epoch < entry.config_epoch && entry.slots.contains(first_slot)
             };
-            other.id != Some(id) && other.is_responsive() && other.own_entry().is_some_and(supersedes)
+            other.id != Some(id)
+                && other.is_responsive()
+                && other.own_entry().is_some_and(supersedes)
         });
         Some(Voter {
             ix: master.ix,
@@ -170,7 +177,8 @@ impl<'a> PartitionExplainer<'a> {
 
     /// Returns the title and explanation for two servers that are separated only from each other.
     fn explain_pair(&self) -> (String, String) {
-        let member_index = |ix: &ContainerIx| self.members.0.iter().position(|member| member.ix == *ix);
+        let member_index =
+            |ix: &ContainerIx| self.members.0.iter().position(|member| member.ix == *ix);
         let pair: Vec<usize> = self.partition.cut_off.iter().filter_map(member_index).collect();
         let pair_names = self.names(&pair);
         let mut others = self.side(false).into_iter();
@@ -237,7 +245,8 @@ impl<'a> PartitionExplainer<'a> {
             (SlotStatus::Served, Some(_)) => "beside-lost",
             (SlotStatus::Served, None) => "beside-served",
         };
-        let mut replies = vec![self.client_reply("beside-title", local_status, text_id, &master, "")];
+        let mut replies =
+            vec![self.client_reply("beside-title", local_status, text_id, &master, "")];
         if let Some(other) = self.voter(false).filter(|other| other.refuses_commands) {
             let text_id = if other.has_majority() { "" } else { "beside-refused" };
             replies.push(self.client_reply(

@@ -34,7 +34,11 @@ fn only_word<'a>(words: &[&'a str]) -> Result<&'a str, UnclearAnswer> {
     let (data, prose): (Vec<&str>, Vec<&str>) = words.iter().partition(|it| is_data(it));
     let prose_words = split(&prose.join(" "));
     if let ([word], false) = (words, has(&prose_words, Meaning::Unknown)) {
-        return if prose_words.iter().any(is_whole) { Err(UnclearAnswer::Indirect) } else { Ok(word) };
+        return if prose_words.iter().any(is_whole) {
+            Err(UnclearAnswer::Indirect)
+        } else {
+            Ok(word)
+        };
     }
     check_affirmative(&prose_words)?;
     if has(&prose_words, Meaning::Or) || has(&prose_words, Meaning::And) {

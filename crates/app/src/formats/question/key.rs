@@ -91,7 +91,8 @@ impl<'a> AnswerKey<'a> {
             }
             let parsed = self.read(text).ok().or_else(|| self.read_legacy(text));
             // Older releases judge with `accepts` alone, so anything that it takes must stay right.
-            let is_right = self.accepts(text) || parsed.as_ref().is_some_and(|it| self.is_right(it));
+            let is_right =
+                self.accepts(text) || parsed.as_ref().is_some_and(|it| self.is_right(it));
             let uses_try = parsed.is_some() && verdicts.iter().all(|it| it.canonical != parsed);
             tries -= usize::from(uses_try);
             verdicts.push(Verdict { canonical: parsed, is_right, uses_try });
@@ -144,7 +145,8 @@ impl<'a> AnswerKey<'a> {
 
     /// Whether an answer in canonical form, as `read` returns it, is right.
     fn is_right(&self, canonical: &str) -> bool {
-        self.accepts(canonical) || self.read(&self.expected.to_string()).is_ok_and(|it| it == canonical)
+        self.accepts(canonical)
+            || self.read(&self.expected.to_string()).is_ok_and(|it| it == canonical)
     }
 
     /// Joins list items into canonical form. Their order matters unless the right answer is written with `and`.

@@ -164,7 +164,8 @@ fn join_phrase(text: &str, phrase: &str, joined: &str) -> String {
     let mut pieces = text.split(phrase);
     let first = pieces.next().unwrap_or_default().to_owned();
     pieces.fold(first, |all, rest| {
-        let ends_inside_word = rest.starts_with(|c: char| c.is_ascii_alphanumeric() || "-_".contains(c));
+        let ends_inside_word =
+            rest.starts_with(|c: char| c.is_ascii_alphanumeric() || "-_".contains(c));
         all + if ends_inside_word { phrase } else { joined } + rest
     })
 }

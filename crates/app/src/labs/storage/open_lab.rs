@@ -30,9 +30,14 @@ pub(crate) fn to_saved_run(run: &Run, number: u32, date: u64) -> Option<SavedRun
     let now = run.world().now();
     let other_branches = run.timeline().branches();
     // If the other branches have too many actions, only this branch is saved, and the undo history starts afresh.
-    let branches_fit = other_branches.as_ref().is_none_or(|other_branches| count + other_branches.actions() <= MAX_ACTIONS);
+    let branches_fit = other_branches
+        .as_ref()
+        .is_none_or(|other_branches| count + other_branches.actions() <= MAX_ACTIONS);
     (count <= MAX_ACTIONS).then(|| SavedRun {
-        branches: other_branches.filter(|_| branches_fit).map(|other_branches| other_branches.to_text()).unwrap_or_default(),
+        branches: other_branches
+            .filter(|_| branches_fit)
+            .map(|other_branches| other_branches.to_text())
+            .unwrap_or_default(),
         undone_branches: if branches_fit { run.undone_branches.clone() } else { BTreeSet::new() },
         branch_numbers: if branches_fit { run.branch_numbers.clone() } else { Vec::new() },
         instance_id: if branches_fit { run.instance_id() } else { 0 },

@@ -69,13 +69,18 @@ mod acted {
     use slotlab_common::primitives::Time;
     use slotlab_engine::sim::{Action, Entry, EntryData, EntryId, EntryKind, EntrySource};
 
-    pub(crate) fn serialize<S: Serializer>(entry: &Entry, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(
+        entry: &Entry,
+        serializer: S,
+    ) -> Result<S::Ok, S::Error> {
         match &entry.kind {
             EntryKind::Action(action) => (entry.id, entry.at, action).serialize(serializer),
             _ => Err(S::Error::custom("only actions are deeds")),
         }
     }
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Box<Entry>, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        deserializer: D,
+    ) -> Result<Box<Entry>, D::Error> {
         let (id, at, action) = <(EntryId, Time, Action)>::deserialize(deserializer)?;
         let kind = EntryKind::Action(action);
         Ok(Box::new(EntryData { id, at, source: EntrySource::User, kind, cause: None }.into()))

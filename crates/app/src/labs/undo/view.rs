@@ -17,14 +17,20 @@ use slotlab_ui_protocol::messages::{Message, PlaybackMessage, UndoMessage};
 
 /// Undo and redo of a session.
 pub(crate) fn draw(session: &Session) -> Undo {
-    let describe = |action: Option<&UserAction>| action.map(|action| describe_action(session, action));
+    let describe =
+        |action: Option<&UserAction>| action.map(|action| describe_action(session, action));
     let undo = several_actions(session).or_else(|| describe(session.undo.history.last()));
     let redo = describe(session.undo.history.next());
     let toast = toast(session, undo.as_deref(), redo.as_deref());
     let replay_label = || word(session.page.lang, "card-replay");
     let is_replay_open = session.simulation.replays.comparison.is_some();
-    let redo =
-        session.simulation.replays.undone.last().map(|_| replay_label()).or(redo.filter(|_| !is_replay_open));
+    let redo = session
+        .simulation
+        .replays
+        .undone
+        .last()
+        .map(|_| replay_label())
+        .or(redo.filter(|_| !is_replay_open));
     let (steps, depth) = (&session.undo.history.page_steps, session.undo_depth());
     let describe_step = |step| page_step(session.page.lang, step);
     Undo {
@@ -38,11 +44,15 @@ pub(crate) fn draw(session: &Session) -> Undo {
 pub(crate) fn action_feedback(session: &Session, undo: &Undo) -> (Option<String>, String) {
     let (undo_history, description) =
         (&session.undo.history, undo.toast.as_ref().map(|it| it.text.clone()));
-    let changes_run =
-        matches!(undo_history.last(), Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. }));
+    let changes_run = matches!(
+        undo_history.last(),
+        Some(UserAction::RunAction(_) | UserAction::MovedSlots { .. })
+    );
     match undo_history.toast() {
         Some(UndoToast::Forked(_)) => (description, String::new()),
-        Some(UndoToast::Done) if undo_history.forked_from().or(undo_history.undone_branch()).is_some() => {
+        Some(UndoToast::Done)
+            if undo_history.forked_from().or(undo_history.undone_branch()).is_some() =>
+        {
             (description, String::new())
         }
         Some(UndoToast::Done) if changes_run => (None, String::new()),
@@ -97,9 +107,11 @@ fn describe_action(session: &Session, action: &UserAction) -> String {
         }
         UserAction::EditedFile(file) => with_name("action-edited", file),
         UserAction::CreatedFile(file) => with_name("action-made", file),
-        UserAction::MovedFile(from, to) => {
-            text(lang, "action-moved", &[("from", from.as_str().into()), ("to", to.as_str().into())])
-        }
+        UserAction::MovedFile(from, to) => text(
+            lang,
+            "action-moved",
+            &[("from", from.as_str().into()), ("to", to.as_str().into())],
+        ),
         UserAction::DeletedFile(file) => with_name("action-removed", file),
         UserAction::AddedFiles(count) => text(lang, "action-joined", &[("count", (*count).into())]),
         UserAction::SyncedConfigs(count) => {
@@ -154,9 +166,8 @@ fn toast(session: &Session, done: Option<&str>, undone: Option<&str>) -> Option<
                 msg: Message::Playback(PlaybackMessage::SwitchBranch(branch)),
             })
         }
-        UndoToast::SentWhilePaused => {
-            (is_paused && session.is_busy()).then(|| play_toast(lang, word(lang, "toast-asked-still")))
-        }
+        UndoToast::SentWhilePaused => (is_paused && session.is_busy())
+            .then(|| play_toast(lang, word(lang, "toast-asked-still"))),
         // Always announce a new branch, however small the action.
         UndoToast::Done if fork_text.is_some() || deserves_toast(session.undo.history.last()?) => {
             Some(undo(lang, done?.to_owned()))

@@ -103,7 +103,10 @@ fn file_tab(path: &str, open: &str, diagnostics: &[Diagnostic]) -> FileTab {
     FileTab {
         path: path.to_owned(),
         open: path == open,
-        diagnostics: severities.iter().min().map(|&most_severe| (severities.len(), class(most_severe))),
+        diagnostics: severities
+            .iter()
+            .min()
+            .map(|&most_severe| (severities.len(), class(most_severe))),
     }
 }
 

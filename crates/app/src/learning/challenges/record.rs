@@ -67,7 +67,8 @@ pub(crate) fn current_mistake(state: LessonState<'_>, lang: Lang) -> Option<Stri
         (state.part()?, state.lessons.course_step().and(state.lessons.active.as_ref())?);
     let quoted = |choice: &str| Arg::from(filled(choice.trim_end_matches('.')).to_text());
     if let (Task::Predict(predict), PartPhase::Watched(prediction_run)) = (&part.task, at.phase)
-        && let Some((guess, _)) = prediction_run.guess.zip(prediction_run.outcome).filter(|it| it.0 != it.1)
+        && let Some((guess, _)) =
+            prediction_run.guess.zip(prediction_run.outcome).filter(|it| it.0 != it.1)
     {
         let guess = quoted(&predict.choices.get(guess)?.0);
         return Some(text(lang, "ending-predicted", &[("answer", guess)]));

@@ -135,8 +135,11 @@ impl Session {
         };
         if let Some(work) = visit.attempt.as_ref().filter(|_| visit.id != CUSTOM_ID) {
             // Assigned work stays in the edition in which it began.
-            let is_begun_edition = |it: &&Lesson| it.versions().any(|it| it == work.hand_in.exercise);
-            let Some(begun_edition) = self.lessons.built_in().find(is_begun_edition) else { return };
+            let is_begun_edition =
+                |it: &&Lesson| it.versions().any(|it| it == work.hand_in.exercise);
+            let Some(begun_edition) = self.lessons.built_in().find(is_begun_edition) else {
+                return;
+            };
             visit.id.clone_from(&begun_edition.id);
             visit.bookmark.iter_mut().for_each(|it| it.active.id.clone_from(&visit.id));
         }
@@ -357,8 +360,11 @@ impl Session {
 
     /// A student who was at the end continues at the first unsolved task, unless the open part is one.
     fn resume_skipped_task(&mut self, lesson: &Lesson) {
-        let Some(attempt) = self.open_attempt().filter(|attempt| attempt.was_at_end) else { return };
-        let unsolved: Vec<usize> = tasks(lesson).filter(|part| !attempt.has_solved(*part)).collect();
+        let Some(attempt) = self.open_attempt().filter(|attempt| attempt.was_at_end) else {
+            return;
+        };
+        let unsolved: Vec<usize> =
+            tasks(lesson).filter(|part| !attempt.has_solved(*part)).collect();
         let Some(&part) = unsolved.first().filter(|_| !unsolved.contains(&attempt.part)) else {
             return;
         };
@@ -446,7 +452,8 @@ impl Session {
             _ => Some(self.labs.open().lab),
         };
         self.open_recording(link);
-        let mut grades = self.classroom.results.0.iter().filter_map(|graded| graded.result.as_ref().ok());
+        let mut grades =
+            self.classroom.results.0.iter().filter_map(|graded| graded.result.as_ref().ok());
         self.classroom.watched_student = grades.find_map(|grade| {
             let task = grade.tasks.iter().find(|task| task.link == link)?;
             Some((grade.hand_in.name.clone(), task.actions.clone()))
@@ -463,17 +470,16 @@ impl Session {
 
     fn change_draft(&mut self, msg: AuthorMessage) {
         let run_id = self.run.as_ref().map_or(0, |run| run.instance_id());
-        let Some(draft) = self
-            .exercise_draft
-            .as_mut()
-            .filter(|open_draft| open_draft.run_instance_id == run_id && msg != AuthorMessage::NewDraft)
-        else {
+        let Some(draft) = self.exercise_draft.as_mut().filter(|open_draft| {
+            open_draft.run_instance_id == run_id && msg != AuthorMessage::NewDraft
+        }) else {
             let previous_draft = self
                 .exercise_draft
                 .take()
                 .filter(|it| msg == AuthorMessage::NewDraft && !it.is_handed_out);
             let moment = self.run.as_ref().zip(self.shared_moment());
-            self.exercise_draft = moment.map(|(run, it)| ExerciseDraft::new(run, it, previous_draft));
+            self.exercise_draft =
+                moment.map(|(run, it)| ExerciseDraft::new(run, it, previous_draft));
             return self.show_dialog(Some(Dialog::Author));
         };
         let (opens, hands_out) = (msg == AuthorMessage::Open, msg == AuthorMessage::HandOut);

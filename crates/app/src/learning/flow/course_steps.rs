@@ -170,7 +170,12 @@ fn navigate(session: &mut Session, target: Destination) {
     };
     // The step may have been open behind the list, which keeps its entry in the history.
     if leaves_screen
-        && !session.effects.0.iter().skip(effect_count).any(|it| matches!(it, Effect::UpdateHistory(..)))
+        && !session
+            .effects
+            .0
+            .iter()
+            .skip(effect_count)
+            .any(|it| matches!(it, Effect::UpdateHistory(..)))
     {
         push_history(session);
     }
@@ -286,7 +291,8 @@ fn open_step(session: &mut Session, step: CourseStep) -> bool {
 pub(crate) fn next(session: &mut Session, step: CourseStep) {
     let is_assigned = session.open_attempt().is_some();
     session.lesson_handler().note_end_reached();
-    let finished = session.lessons.active.as_ref().filter(|at| at.phase.is_finished() && !is_assigned);
+    let finished =
+        session.lessons.active.as_ref().filter(|at| at.phase.is_finished() && !is_assigned);
     if let Some(passed) = finished.map(|at| at.part + 1) {
         session.lesson_handler().note_progress(passed);
         session.lesson_handler().complete_step(step);
@@ -315,8 +321,10 @@ pub(crate) fn solve_earlier(session: &mut Session, lesson: &Lesson, before: usiz
     if (lesson.is_excerpt() || is_presented) && !is_reset {
         // The course's design is the learner's own, if they have one.
         let is_editable = lesson.parts[before].design.as_ref().is_some_and(|it| !it.is_fixed);
-        let learner_design = session.lessons.results().design().filter(|_| is_editable && !is_presented);
-        let learner_design = learner_design.map(|design| [LessonLine::Directive(format!("design {design}"))]);
+        let learner_design =
+            session.lessons.results().design().filter(|_| is_editable && !is_presented);
+        let learner_design =
+            learner_design.map(|design| [LessonLine::Directive(format!("design {design}"))]);
         for line in learner_design.as_ref().map_or(&exercise.solution[..], |it| it) {
             session.perform_all(&[line.clone(), LessonLine::Wait(REPLY_US)]);
         }

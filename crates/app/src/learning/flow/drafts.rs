@@ -57,7 +57,8 @@ pub(super) fn check_open_exercise(session: &mut Session) {
     }
     // Another tab may have used tries.
     session.lesson_handler().save_attempt();
-    let (Some((lesson, _)), Some(unchecked)) = (session.lessons.open_lesson(), session.open_attempt())
+    let (Some((lesson, _)), Some(unchecked)) =
+        (session.lessons.open_lesson(), session.open_attempt())
     else {
         return;
     };

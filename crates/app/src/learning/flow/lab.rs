@@ -136,7 +136,9 @@ fn resolve_copies(session: &mut Session, id: &str, title: &str) {
             let run = session.labs.get(lab)?.runs.last()?;
             Recording::read(&run.link).ok().map(|recording| recording.actions)
         };
-        if actions(furthest).zip(actions(behind)).is_some_and(|(furthest_actions, behind_actions)| furthest_actions.starts_with(&behind_actions)) {
+        if actions(furthest).zip(actions(behind)).is_some_and(
+            |(furthest_actions, behind_actions)| furthest_actions.starts_with(&behind_actions),
+        ) {
             remove(session, behind);
         } else if let Some(lab) = session.labs.get_mut(behind) {
             lab.lesson = None;

@@ -9,9 +9,7 @@ use crate::effects::Effect;
 use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson, LessonLine};
 use crate::labs::undo::history::UndoHistory;
 use crate::lessons::bookmark::Bookmark;
-use crate::lessons::{
-    ActiveLesson, LessonVisit, PartPhase, PartStart, StudentAttempt,
-};
+use crate::lessons::{ActiveLesson, LessonVisit, PartPhase, PartStart, StudentAttempt};
 use crate::simulation::console::shell::suggest::Suggestion;
 use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
@@ -186,8 +184,9 @@ impl Session {
             self.reset_for_script();
         }
         self.perform_all(&lesson.setup);
-        let next =
-            attempt_part.or(presented_part).unwrap_or_else(|| self.lessons.part_to_continue(&lesson));
+        let next = attempt_part
+            .or(presented_part)
+            .unwrap_or_else(|| self.lessons.part_to_continue(&lesson));
         let next = next.max(lesson.steps().start);
         self.advance_to_part(&lesson, next.min(lesson.parts.len() - 1), attempt_part.is_none());
         self.lesson_handler().note_progress(next);
@@ -216,7 +215,8 @@ impl Session {
                 None,
             );
         }
-        let known_start = self.lessons.active.as_ref().and_then(|at| at.part_starts.get(part).copied());
+        let known_start =
+            self.lessons.active.as_ref().and_then(|at| at.part_starts.get(part).copied());
         self.playback.pause();
         self.undo.history = UndoHistory::default();
         if let (Some(begin), Some(run)) = (known_start, &mut self.run) {
@@ -430,7 +430,9 @@ impl Session {
                     .all(|step| step.at <= now || prediction.end < step.at);
                 let has_acted = run.timeline().actions().iter().all(|(when, _)| *when <= now);
                 let is_idle = self.playback.auto_speed.is_idle_for(SKIP_REST_AFTER_US);
-                if prediction.end <= now || (self.playback.playing && is_narrated && has_acted && is_idle) {
+                if prediction.end <= now
+                    || (self.playback.playing && is_narrated && has_acted && is_idle)
+                {
                     self.finish_prediction();
                 }
             }
@@ -438,7 +440,8 @@ impl Session {
             PartPhase::Working if at.error.is_some() => {}
             // Wait for the layout change to end, so that the step's figures do not depend on the frame rate.
             PartPhase::Working
-                if is_layout_changing && self.lesson_state().part().is_some_and(|it| it.rule.is_some()) => {}
+                if is_layout_changing
+                    && self.lesson_state().part().is_some_and(|it| it.rule.is_some()) => {}
             PartPhase::Working => self.lesson_handler().check_work(),
             PartPhase::Solved if self.lesson_state().is_scored() => {
                 self.lesson_handler().check_work()
@@ -451,8 +454,11 @@ impl Session {
     }
 
     fn present(&mut self, id: &str) {
-        let custom =
-            self.classroom.chosen.as_ref().filter(|custom| custom.id == CUSTOM_ID && id == CUSTOM_ID);
+        let custom = self
+            .classroom
+            .chosen
+            .as_ref()
+            .filter(|custom| custom.id == CUSTOM_ID && id == CUSTOM_ID);
         let lesson = custom.or_else(|| self.lessons.named(id)).cloned();
         if !lesson.is_some_and(|it| presentation::present_lesson(self, &it, 0)) {
             presentation::show_error(self, "present-unavailable");

@@ -74,7 +74,8 @@ fn read_attempts(session: &Session, text: &str) -> Result<Vec<StudentAttempt>, H
         }
         let has_predicted = attempt.hand_in.guesses.iter().any(|it| it.0 == attempt.part);
         attempt.was_at_end |= has_predicted && attempt.part == lesson.steps().end - 1;
-        attempt.part = attempt.part.saturating_add(has_predicted.into()).min(lesson.steps().end - 1);
+        attempt.part =
+            attempt.part.saturating_add(has_predicted.into()).min(lesson.steps().end - 1);
         attempts.push(attempt);
     }
     if attempts.is_empty() { Err(HandInError::WrongExercise) } else { Ok(attempts) }

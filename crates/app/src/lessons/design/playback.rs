@@ -125,7 +125,8 @@ impl FailurePlayback {
         for (index, (old, new)) in before.iter().zip(&nodes).enumerate() {
             let change @ Some(_) = change(old, new) else { continue };
             let same_change = self.steps.pop_if(|it| it.change == change);
-            let changed = same_change.into_iter().flat_map(|it| it.changed).chain([index]).collect();
+            let changed =
+                same_change.into_iter().flat_map(|it| it.changed).chain([index]).collect();
             self.steps.push(Step { change, changed, since_fault, nodes: nodes.clone() });
         }
         if self.end <= now {
@@ -186,7 +187,8 @@ fn states(world: &World, before: &[NodeState]) -> Vec<NodeState> {
             .map_or_else(|| owners.iter().position(|it| *it == servers[owner]), |it| it.shard);
         let condition = if availability.cut_off.contains(ix) {
             Condition::CutOff
-        } else if availability.spans.iter().any(|it| it.owner == Some(*ix) && !is_served(world, it)) {
+        } else if availability.spans.iter().any(|it| it.owner == Some(*ix) && !is_served(world, it))
+        {
             Condition::NotServing
         } else {
             Condition::Running

@@ -17,9 +17,9 @@ pub(crate) fn find<'a>(
     }
     let files = design.files(lang);
     labs.used_labs().into_iter().find(|(_, lab)| {
-        files
-            .iter()
-            .all(|(path, text)| lab.files.get(path).is_some_and(|lab_text| code(lab_text).eq(code(text))))
+        files.iter().all(|(path, text)| {
+            lab.files.get(path).is_some_and(|lab_text| code(lab_text).eq(code(text)))
+        })
     })
 }
 

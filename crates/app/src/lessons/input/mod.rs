@@ -56,7 +56,8 @@ impl<'a> OpenForm<'a> {
         let is_untouched = |begin: PartStart| {
             self.run.played_actions_since(&begin.mark, begin.at).is_some_and(|it| it.is_empty())
         };
-        let awaits_action = self.form.is_replay() && self.active.part_start().is_some_and(is_untouched);
+        let awaits_action =
+            self.form.is_replay() && self.active.part_start().is_some_and(is_untouched);
         !awaits_action
             && !matches!(self.active.phase, PartPhase::Predicting { .. } | PartPhase::Watching(_))
     }

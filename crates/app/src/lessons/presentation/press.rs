@@ -196,7 +196,8 @@ fn paragraphs(part: &Part) -> Vec<Reveal> {
         start += paragraph.len();
         for piece in paragraph {
             let ContentBlock::Do(lines) = piece else { continue };
-            reveals.extend(lines.iter().filter(|it| stays_in_lesson(it)).cloned().map(Reveal::Line));
+            reveals
+                .extend(lines.iter().filter(|it| stays_in_lesson(it)).cloned().map(Reveal::Line));
         }
     }
     reveals

@@ -161,7 +161,8 @@ pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let mut exercises = rows(session, assignment);
     let mut warnings: Vec<String> = attempt_warnings::unsaved(session).into_iter().collect();
     for exercise in &assignment.exercises {
-        if let (Some(attempt), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.lessons)) {
+        if let (Some(attempt), Ok(lesson)) = (&exercise.attempt, exercise.lesson(&session.lessons))
+        {
             warnings.extend(attempt_warnings::unreadable(lang, attempt, lesson));
         }
     }
@@ -178,7 +179,8 @@ pub(crate) fn hand_in(session: &Session) -> Option<HandInView> {
     let unbegun = assignment.exercises.iter().filter(|it| it.attempt.is_none()).count();
     let unfinished = exercises.iter().filter(|row| !row.is_solved).count();
     let counts = [("unsolved", Arg::from(unfinished - unbegun)), ("unbegun", unbegun.into())];
-    let summary_id = if unfinished == 0 { "assignment-all-solved" } else { "assignment-unfinished" };
+    let summary_id =
+        if unfinished == 0 { "assignment-all-solved" } else { "assignment-unfinished" };
     let name = assignment.student.as_deref()?;
     let title_args = [("name", Arg::from(name)), ("title", title(lang, assignment).into())];
     Some(HandInView {

@@ -58,22 +58,36 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     let (lang, saved) = (session.page.lang, &session.lessons.progress);
     let translate = |id: &str| word(lang, id);
     if let Some((id, lesson)) = saved.interrupted_lesson() {
-        let open =
-            button(translate("course-continue-lesson"), CourseMessage::Lesson(id.into(), None).into());
+        let open = button(
+            translate("course-continue-lesson"),
+            CourseMessage::Lesson(id.into(), None).into(),
+        );
         let step = numbered(lang, "course-step", lesson.part, lesson.part_count);
         return CourseLink::new(translate("course-welcome-back"), open, step);
     }
     let Some(at) = saved.course_position().filter(|at| at.chapter < progress.len()) else {
         let start = button(translate("course-offer"), CourseMessage::Continue.into());
-        return CourseLink::new(translate("course-offer-for"), start, translate("course-offer-detail"));
+        return CourseLink::new(
+            translate("course-offer-for"),
+            start,
+            translate("course-offer-detail"),
+        );
     };
     if progress.iter().all(|(done, total)| done == total) {
         let open = button(translate("course-explore"), CourseMessage::Ending.into());
-        return CourseLink::new(translate("course-complete"), open, translate("course-explore-detail"));
+        return CourseLink::new(
+            translate("course-complete"),
+            open,
+            translate("course-explore-detail"),
+        );
     }
     let label = numbered(lang, "course-continue", at.chapter, progress.len());
     let step = numbered(lang, "course-step", at.step, progress[at.chapter].1);
-    CourseLink::new(translate("course-welcome-back"), button(label, CourseMessage::Continue.into()), step)
+    CourseLink::new(
+        translate("course-welcome-back"),
+        button(label, CourseMessage::Continue.into()),
+        step,
+    )
 }
 
 #[inline(never)]
@@ -98,7 +112,10 @@ fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> Cou
 
 pub(crate) fn time_left(session: &Session, progress: &[(usize, usize)]) -> String {
     let chapters = session.lessons.course.chapters.iter().zip(progress);
-    match chapters.map(|(it, (done, total))| (it.minutes * (total - done)).div_ceil(*total)).sum::<usize>() {
+    match chapters
+        .map(|(it, (done, total))| (it.minutes * (total - done)).div_ceil(*total))
+        .sum::<usize>()
+    {
         0 => String::new(),
         minutes => text(session.page.lang, "course-time-left", &[("minutes", minutes.into())]),
     }

@@ -72,8 +72,10 @@ fn single_hand_in(session: &Session) -> Option<HandInView> {
     let (attempt, (lesson, at)) = (session.open_attempt()?, session.lessons.open_lesson()?);
     let code = attempt.attempt().to_text();
     let fits = Submission::read(&code).is_ok();
-    let args =
-        [("name", Arg::from(attempt.hand_in.name.as_str())), ("title", lesson.title.as_str().into())];
+    let args = [
+        ("name", Arg::from(attempt.hand_in.name.as_str())),
+        ("title", lesson.title.as_str().into()),
+    ];
     let tasks = lesson.parts.iter().enumerate().skip(lesson.steps().start);
     let tasks = tasks.filter(|(_, part)| matches!(part.task, Task::Exercise(_)));
     let task = |(nth, part): (usize, &Part)| {

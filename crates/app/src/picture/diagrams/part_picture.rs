@@ -47,7 +47,11 @@ impl PartPicture {
     /// Updates the state from the run. Returns the part's initial and current view if the part or its phase has
     /// changed.
     #[inline(never)]
-    pub(crate) fn sync<'a>(&mut self, run: &Run, lessons: &'a Lessons) -> Option<[&'a PartView; 2]> {
+    pub(crate) fn sync<'a>(
+        &mut self,
+        run: &Run,
+        lessons: &'a Lessons,
+    ) -> Option<[&'a PartView; 2]> {
         let (lesson, at) = lessons.open_lesson().filter(|_| !lessons.is_headless)?;
         let part = Some((run.instance_id(), at.part, at.part_start()));
         if self.part != part {

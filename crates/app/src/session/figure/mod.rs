@@ -248,7 +248,9 @@ pub(super) fn limit_time(session: &mut Session) {
     let (limit, is_over) = match figure.timing {
         _ if figure.start.is_none() || playback.wall_us < figure.paused_until => (Some(now), false),
         Timing::Until(end) => (Some(end), end <= now),
-        Timing::WhileEventful(earliest_end) => (None, earliest_end <= now && !is_eventful(session, run)),
+        Timing::WhileEventful(earliest_end) => {
+            (None, earliest_end <= now && !is_eventful(session, run))
+        }
         Timing::Free => (None, false),
     };
     session.playback.limit = limit;

@@ -127,7 +127,8 @@ fn start_after_requests(session: &mut Session) {
 fn show(session: &mut Session, at: Time, end: Time) {
     let Some(run) = &session.run else { return };
     let has_narration = run.narration_steps().last().is_some_and(|it| at < it.at);
-    let is_played = (has_narration || at + MIN_PLAYED < end) && !session.page.prefers_reduced_motion;
+    let is_played =
+        (has_narration || at + MIN_PLAYED < end) && !session.page.prefers_reduced_motion;
     // The hops of a write hide the election that loses it, so the press begins at the loss.
     let drawn_request = session.navigation.requests.drawn(run).filter(|it| it.started_at < at);
     let first = drawn_request.and_then(|it| it.lost_at()).unwrap_or(at).max(at);

@@ -86,7 +86,9 @@ impl Run {
         };
         let runs_in_container = announces_container_name(spec, node)
             && self.timeline().applied_actions().iter().any(is_inside);
-        let Some(port) = address::port(spec, node).filter(|_| runs_in_container) else { return (at, argv) };
+        let Some(port) = address::port(spec, node).filter(|_| runs_in_container) else {
+            return (at, argv);
+        };
         argv.pop();
         argv.push(port.to_string());
         (Place::Container(node), argv)

@@ -466,7 +466,8 @@ fn has_long_reply(run: &Run) -> bool {
         | ShellReply::NoDocker => 0,
     });
     let terminal_entries = until(run.index().terminals(), log.len());
-    let after = &terminal_entries[terminal_entries.partition_point(|&log_index| log_index <= typed)..];
+    let after =
+        &terminal_entries[terminal_entries.partition_point(|&log_index| log_index <= typed)..];
     let mut lines = 1 + reply_lines;
     for &log_index in after {
         if let EntryKind::Output(output) = &log[log_index].kind {

@@ -63,9 +63,11 @@ pub(crate) fn split(text: &str, pending: Option<Command>, for_shell: bool) -> Co
         split_prompt(line, false).is_none()
             && split_prompt(line, true).is_some_and(|(_, it)| is_tool(it))
     };
-    let hash_is_prompt = lines.iter().any(is_root_line) && !lines.iter().any(|line| is_shell_command(line));
+    let hash_is_prompt =
+        lines.iter().any(is_root_line) && !lines.iter().any(|line| is_shell_command(line));
     let is_comment = |line: &str| {
-        slotlab_client_tools::shell::prompt::is_comment(line) && split_prompt(line, hash_is_prompt).is_none()
+        slotlab_client_tools::shell::prompt::is_comment(line)
+            && split_prompt(line, hash_is_prompt).is_none()
             || line.trim_start().starts_with("```")
             || !hash_is_prompt && line.trim_start().starts_with('#')
     };

@@ -161,7 +161,8 @@ impl Prompt<'_> {
         let story = run.stories().all().rev().find(|story| story.node == silent)?;
         let StoryOutcome::TookOver { by, at } = story.outcome else { return None };
         let log = run.log();
-        let typed = until(run.index().typed(), log.len()).last().map(|&log_index| log[log_index].at);
+        let typed =
+            until(run.index().typed(), log.len()).last().map(|&log_index| log[log_index].at);
         let is_new = at <= run.world().now() && typed.is_none_or(|typed| typed < at);
         (is_new && availability::silence_reason_for_new_cli(run, by).is_none()).then_some(by)
     }

@@ -64,7 +64,9 @@ impl CommandQueue {
         self.is_batch = 1 < parsed.complete.len() || self.is_batch && !self.commands.is_empty();
         (self.unfinished, self.skipped) = (parsed.unfinished, parsed.skipped);
         match &parsed.complete[..] {
-            [answer] if awaits_answer && is_answer(answer) => self.commands.push_front(answer.clone()),
+            [answer] if awaits_answer && is_answer(answer) => {
+                self.commands.push_front(answer.clone())
+            }
             _ => self.commands.extend(parsed.complete),
         }
     }
@@ -123,7 +125,7 @@ fn is_answer(command: &Command) -> bool {
 pub(crate) fn is_question(run: &Run) -> bool {
     let Some(Foreground::Cli(client)) = run.foreground() else { return false };
     let awaited = run.world().clients().find(|view| view.id == client).and_then(|view| view.awaits);
-    awaited.is_some_and(|it| it != AwaitedInput::Command)
+    matches!(awaited, Some(AwaitedInput::Confirmation | AwaitedInput::Answer))
 }
 
 /// The line that was typed last, if a shell got it.

@@ -84,7 +84,8 @@ impl Terminals {
         for event in self.0.range(..=last).map(|(_, event)| event) {
             match *event {
                 TerminalEvent::Opened(terminal) => {
-                    last_interactive = Some(terminal).filter(|it| it.is_interactive).or(last_interactive);
+                    last_interactive =
+                        Some(terminal).filter(|it| it.is_interactive).or(last_interactive);
                     stack.push(Foreground::Cli(terminal.client));
                 }
                 TerminalEvent::Typed(client) => {
@@ -103,8 +104,7 @@ impl Terminals {
         }
         stack.retain(|program| match program {
             Foreground::Cli(client) => {
-                is_open(world, *client)
-                    && !self.get(*client).is_some_and(|it| is_stale(world, it))
+                is_open(world, *client) && !self.get(*client).is_some_and(|it| is_stale(world, it))
             }
             Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
             Foreground::Shell(Place::Host) | Foreground::NewCli(_) => true,

@@ -49,9 +49,14 @@ pub(crate) struct CurrentClient {
 
 impl CurrentClient {
     /// The client of the drawn request. Without one, it is an application, the traffic or the prompt, in this order.
-    pub(crate) fn of(run: &Run, requests: &Requests, foreground: Option<Foreground>) -> CurrentClient {
+    pub(crate) fn of(
+        run: &Run,
+        requests: &Requests,
+        foreground: Option<Foreground>,
+    ) -> CurrentClient {
         let (world, request) = (run.world(), requests.drawn(run));
-        let prompt_place = || client_side::node_beside(run, foreground).map_or(Place::Host, Place::Container);
+        let prompt_place =
+            || client_side::node_beside(run, foreground).map_or(Place::Host, Place::Container);
         let without_streams = |program, place, map| CurrentClient {
             program,
             place,
@@ -121,7 +126,8 @@ impl CurrentClient {
             let owner = silent_owner.or_else(|| {
                 reached_owner(world, self.place, SlotSpan { first: range.first, ..host_span })
             });
-            let status = owner.map_or(host_span.status, |it| world.slot_status_from(self.place, it));
+            let status =
+                owner.map_or(host_span.status, |it| world.slot_status_from(self.place, it));
             SlotSpan { first: range.first, last: range.last, owner, status }
         };
         let spans = cached_map::compare(&self.map, &service).into_iter().map(span).collect();

@@ -76,7 +76,8 @@ pub(super) fn of_application(world: &World, client: &ClientState) -> Vec<Stream>
             end.map(|it| it.1).or((*at + SILENCE <= now).then_some(false))
         });
         let attempt_count = stream.attempts();
-        (stream.served, stream.failed) = if is_served == Some(false) { (0, attempt_count) } else { (attempt_count, 0) };
+        (stream.served, stream.failed) =
+            if is_served == Some(false) { (0, attempt_count) } else { (attempt_count, 0) };
     }
     streams
 }
@@ -99,13 +100,15 @@ fn count(now: Time, samples: &[Sample]) -> Vec<Stream> {
     nodes.dedup();
     let stream = |node| {
         let node_samples = || samples.iter().filter(move |it| it.0 == node);
-        let last_served_at = node_samples().filter_map(|it| it.2).filter(|it| it.1).map(|it| it.0).max();
+        let last_served_at =
+            node_samples().filter_map(|it| it.2).filter(|it| it.1).map(|it| it.0).max();
         let waiting_since = node_samples().filter(|it| it.2.is_none()).map(|it| it.1).min();
-        let is_silent =
-            waiting_since.is_some_and(|since| last_served_at.unwrap_or(since).max(since) + SILENCE <= now);
+        let is_silent = waiting_since
+            .is_some_and(|since| last_served_at.unwrap_or(since).max(since) + SILENCE <= now);
         let last = node_samples().filter_map(|it| it.2).max_by_key(|it| it.0);
         let expects_success = !is_silent && last.is_none_or(|it| it.1);
-        let served = node_samples().filter(|it| it.2.map_or(expects_success, |end| end.1)).count() as u32;
+        let served =
+            node_samples().filter(|it| it.2.map_or(expects_success, |end| end.1)).count() as u32;
         Stream { node, served, failed: node_samples().count() as u32 - served }
     };
     nodes.into_iter().map(stream).collect()

@@ -13,7 +13,8 @@ use slotlab_ui_protocol::messages::why::is_create_line;
 /// The last line typed at or before `at`, with its log entry.
 pub(crate) fn command_before(run: &Run, at: Time) -> Option<(&Entry, &str)> {
     let log = run.log();
-    let typed = until(run.index().typed(), log.len()).iter().rev().map(|log_index| &log[*log_index]);
+    let typed =
+        until(run.index().typed(), log.len()).iter().rev().map(|log_index| &log[*log_index]);
     typed.filter(|entry| entry.at <= at).find_map(|entry| Some((entry, typed_line(entry)?)))
 }
 

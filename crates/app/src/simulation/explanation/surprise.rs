@@ -276,12 +276,15 @@ fn transaction(history: &History, exec: &Operation) -> Option<Surprise> {
         return None;
     }
     let earlier = (exec.id.number().saturating_sub(MAX_OPERATIONS_BEFORE)..exec.id.number()).rev();
-    let client_operations = earlier.filter_map(|it| history.numbered(it)).filter(|it| it.client == exec.client);
+    let client_operations =
+        earlier.filter_map(|it| history.numbered(it)).filter(|it| it.client == exec.client);
     let is_end = |it: &Operation| ["exec", "discard", "reset"].contains(&word(it, 0).as_str());
-    let client_operations: Vec<&Operation> = client_operations.take_while(|it| !is_end(it)).collect();
+    let client_operations: Vec<&Operation> =
+        client_operations.take_while(|it| !is_end(it)).collect();
     let multi = client_operations.iter().position(|it| word(it, 0) == "multi")?;
     let left_its_node = |it: &&Operation| {
-        it.was_redirected() && it.attempts.first().and_then(|it| it.node) == client_operations[multi].node()
+        it.was_redirected()
+            && it.attempts.first().and_then(|it| it.node) == client_operations[multi].node()
     };
     client_operations[..multi].iter().any(left_its_node).then_some(Surprise::Transaction)
 }

@@ -113,7 +113,8 @@ impl NarrationState {
             return chapter.or(card);
         }
         let replaces_card = |story_index: usize, chapter_nth| {
-            let is_new = Some(story_index) != card_story && !yields_to_card(run, playback, story_index, chapter_nth, card_story);
+            let is_new = Some(story_index) != card_story
+                && !yields_to_card(run, playback, story_index, chapter_nth, card_story);
             let is_new = is_new || is_return(run, playback, story_index, chapter_nth);
             is_new && self.suppressed_chapter != Some((story_index, chapter_nth))
         };
@@ -195,7 +196,11 @@ impl NarrationState {
         if chapter.kind.is_after_recovery() && later.any(|other| other.began <= now) {
             return;
         }
-        if is_at_end && auto_speed.has_min_time_passed() && story.is_resolved() && !is_already_finished {
+        if is_at_end
+            && auto_speed.has_min_time_passed()
+            && story.is_resolved()
+            && !is_already_finished
+        {
             self.finish_story(name(story));
         }
     }
@@ -211,11 +216,13 @@ fn yields_to_card(
     card_story: Option<usize>,
 ) -> bool {
     let Some(card_story) = card_story else { return false };
-    let (story, card_story) = (run.stories().all().nth(story_index), run.stories().all().nth(card_story));
+    let (story, card_story) =
+        (run.stories().all().nth(story_index), run.stories().all().nth(card_story));
     let return_chapter = story.and_then(|story| story.chapters.get(chapter_nth));
     let known_story = card_story.and_then(|card_story| card_story.until(run.world().now()));
     return_chapter.is_some_and(|chapter| chapter.kind.is_after_recovery())
-        && known_story.is_some_and(|card_story| matches!(card_story.outcome, StoryOutcome::Stuck { .. }))
+        && known_story
+            .is_some_and(|card_story| matches!(card_story.outcome, StoryOutcome::Stuck { .. }))
         && playback.auto_speed.has_min_time_passed()
 }
 

@@ -302,7 +302,8 @@ impl AutoSpeed {
 
     /// Plans the next segment from `now`: first the slow motion while packets are in flight, then the idle time.
     fn plan(&self, now: Time, next: NextStep) -> Option<Segment> {
-        let slow_motion_end = self.step.map_or(now, |step| step.at.plus_micros(SLOW_MOTION_SPAN_US));
+        let slow_motion_end =
+            self.step.map_or(now, |step| step.at.plus_micros(SLOW_MOTION_SPAN_US));
         let longest = match (self.is_skipping, self.is_fast) {
             (true, _) => SKIP_SEGMENT_US,
             (false, true) => FAST_SEGMENT_US.max(self.min_duration()),
@@ -317,14 +318,19 @@ impl AutoSpeed {
             next,
         };
         let min_time_left = self.min_duration().saturating_sub(self.clock - self.step_since);
-        let are_packets_flying = self.step.is_some_and(|step| step.pace == Pace::Packets) && now < slow_motion_end;
+        let are_packets_flying =
+            self.step.is_some_and(|step| step.pace == Pace::Packets) && now < slow_motion_end;
         match next {
-            NextStep::At(at) if are_packets_flying && at <= slow_motion_end => {
-                Some(segment(at, min_time_left.max(at.micros_since(now) * SLOW_MOTION_FACTOR), false))
-            }
-            _ if are_packets_flying => {
-                Some(segment(slow_motion_end, slow_motion_end.micros_since(now) * SLOW_MOTION_FACTOR, false))
-            }
+            NextStep::At(at) if are_packets_flying && at <= slow_motion_end => Some(segment(
+                at,
+                min_time_left.max(at.micros_since(now) * SLOW_MOTION_FACTOR),
+                false,
+            )),
+            _ if are_packets_flying => Some(segment(
+                slow_motion_end,
+                slow_motion_end.micros_since(now) * SLOW_MOTION_FACTOR,
+                false,
+            )),
             NextStep::At(at) => {
                 Some(segment(at, min_time_left.max(idle_wall_time(at.micros_since(now))), true))
             }

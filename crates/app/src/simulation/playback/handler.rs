@@ -51,8 +51,7 @@ impl PlaybackHandler<'_> {
     /// responsive. With `can_wait`, a chapter may wait for the Next button.
     pub(crate) fn frame(&mut self, wall_us: u64, can_wait: bool) {
         let playback = &mut *self.cx.playback;
-        let (elapsed, lag) =
-            (playback.record_frame(wall_us), std::mem::take(&mut playback.lag_us));
+        let (elapsed, lag) = (playback.record_frame(wall_us), std::mem::take(&mut playback.lag_us));
         playback.seen_chapters.is_enabled = can_wait;
         let Some(run) = &mut self.cx.run else { return };
         run.expire_arrived_packets(playback.wall_us);
@@ -175,7 +174,8 @@ impl PlaybackHandler<'_> {
         self.cx.playback.pause();
         let Some(run) = &mut self.cx.run else { return };
         let (steps, now) = (run.all_narration_steps(), run.world().now());
-        let shown_count = self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
+        let shown_count =
+            self.cx.playback.auto_speed.steps_shown().min(run.narration_steps().len());
         let step_index = match shown_count.checked_sub(1) {
             Some(current) if cursor_for_step(steps, current) < now => Some(current),
             Some(current) => current.checked_sub(1),
@@ -285,7 +285,12 @@ impl PlaybackHandler<'_> {
 }
 
 /// Advances the run for one frame at the Auto speed, stopping exactly at the next step if it is reached.
-fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, reduces_motion: bool) {
+fn advance_at_auto_speed(
+    run: &mut Run,
+    playback: &mut Playback,
+    elapsed: u64,
+    reduces_motion: bool,
+) {
     // Keys arrive in real time, also during a chapter. Looking ahead would write them all a second time.
     let is_adding = is_adding_keys(run.world());
     let next = if is_adding {
@@ -308,7 +313,8 @@ fn advance_at_auto_speed(run: &mut Run, playback: &mut Playback, elapsed: u64, r
     }
     playback.action_count = applied.len();
     // `CLUSTER FAILOVER` finishes within the time given to a reply, so the stage would run ahead of the narration.
-    let is_after_action = |step: &&NarrationStep| applied.last().is_some_and(|(at, _)| *at < step.at);
+    let is_after_action =
+        |step: &&NarrationStep| applied.last().is_some_and(|(at, _)| *at < step.at);
     if run.narration_steps().iter().rev().take_while(is_after_action).any(|step| step.is_first) {
         auto_speed.clear_reply_priority();
     }

@@ -52,7 +52,9 @@ impl Lookahead {
         if now < run.timeline().horizon() {
             // Within the time already simulated, the next recorded action is a target too.
             let mut action_times = run.timeline().actions().iter().map(|(at, _)| *at);
-            return action_times.find(|at| now < *at).map_or(NextStep::BeyondLookahead, NextStep::At);
+            return action_times
+                .find(|at| now < *at)
+                .map_or(NextStep::BeyondLookahead, NextStep::At);
         }
         if MAX_WORLD_WEIGHT < run.world().snapshot_cost() {
             let is_open = |story: &Story| story.outcome == StoryOutcome::Open;
@@ -64,7 +66,8 @@ impl Lookahead {
         }
         // The run samples operations at other moments, so it may find a chapter earlier.
         let chapters: usize = run.operations().all().map(|(_, it)| it.chapters.len()).sum();
-        let run_state = (run.timeline().current_branch(), run.timeline().actions().len() + chapters);
+        let run_state =
+            (run.timeline().current_branch(), run.timeline().actions().len() + chapters);
         if lookahead
             .as_ref()
             .is_none_or(|lookahead| lookahead.valid_for != run_state || lookahead.world.now() < now)

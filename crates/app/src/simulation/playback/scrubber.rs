@@ -28,8 +28,8 @@ impl Scrubber {
             for chapter in &story.chapters {
                 let phase = chapter_symbols::of(chapter.kind, story.fault);
                 // The end of the scrubber stands for service that is restored.
-                let is_new =
-                    phase != StoryPhase::Served && phase_starts[first..].iter().all(|it| it.1 != phase);
+                let is_new = phase != StoryPhase::Served
+                    && phase_starts[first..].iter().all(|it| it.1 != phase);
                 if is_new && span.start < chapter.at && chapter.at <= span.end {
                     phase_starts.push((chapter.at, phase));
                 }

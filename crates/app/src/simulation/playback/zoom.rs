@@ -54,7 +54,8 @@ impl TimelineZoom {
         let (from, span) = self.window(run);
         let (from, span) = match zoom {
             Zoom::By(factor, around) => {
-                let new_span = (span as f64 * factor).clamp(MIN_WINDOW_US as f64, run_span as f64) as u64;
+                let new_span =
+                    (span as f64 * factor).clamp(MIN_WINDOW_US as f64, run_span as f64) as u64;
                 let before = around.micros_since(from) as f64 / span as f64 * new_span as f64;
                 (Time(around.0.saturating_sub(before as u64)), new_span)
             }

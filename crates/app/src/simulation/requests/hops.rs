@@ -254,7 +254,12 @@ fn in_client(world: &World, operation: &Operation) -> Vec<Hop> {
     let mut hops = Vec::new();
     if last.is_none() || pending.is_some() && responded_at.is_some() && !is_reconnecting {
         let node = pending.and_then(|it| it.node).or(operation.mapped_node());
-        hops.push(Hop::new(HopKind::Unsent, responded_at.unwrap_or(operation.started_at), node, next));
+        hops.push(Hop::new(
+            HopKind::Unsent,
+            responded_at.unwrap_or(operation.started_at),
+            node,
+            next,
+        ));
     }
     let failed_at = operation
         .ended_at

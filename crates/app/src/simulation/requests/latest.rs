@@ -38,14 +38,16 @@ fn typed(run: &Run, since: Time) -> Option<&Operation> {
     let world = run.world();
     let last = recent(world).find(|it| is_typed(it))?;
     let &(last_action_at, ref action) = run.timeline().applied_actions().last()?;
-    let has_opened_prompt = matches!(action, Action::OpenClient { argv, .. } if reads_commands(argv));
+    let has_opened_prompt =
+        matches!(action, Action::OpenClient { argv, .. } if reads_commands(argv));
     let has_streams = traffic(world).is_some() || world.clients().any(|it| it.is_writing);
     let is_over = |ended: Time| {
         last.started_at < last_action_at && ended <= last_action_at
             || has_streams && ended + SHOWN_OVER_STREAMS <= world.now()
             || last.outcome != Outcome::Acknowledged && has_promotion_since(run, ended)
     };
-    if last.kind != ClientKind::RedisCli || has_opened_prompt || last.ended_at.is_some_and(is_over) {
+    if last.kind != ClientKind::RedisCli || has_opened_prompt || last.ended_at.is_some_and(is_over)
+    {
         return None;
     }
     let previous = || recent(world).find(|it| it.client == last.client && !is_command(it, "wait"));

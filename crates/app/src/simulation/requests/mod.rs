@@ -148,11 +148,13 @@ impl Requests {
         if clock.ring_needs_world.is_some() != self.is_on_ring() {
             self.close();
         }
-        let (mark, previous_clock) = (run.timeline().mark(), std::mem::replace(&mut self.clock, clock));
+        let (mark, previous_clock) =
+            (run.timeline().mark(), std::mem::replace(&mut self.clock, clock));
         let previous_mark = self.synced_at.replace(mark);
         // After an action or a seek, drop the selection so that the user sees the result.
         let has_moved = previous_mark.is_some_and(|previous_mark| {
-            let has_sought = previous_mark.at < mark.at && !clock.is_running && !previous_clock.is_running;
+            let has_sought =
+                previous_mark.at < mark.at && !clock.is_running && !previous_clock.is_running;
             previous_mark.applied != mark.applied || mark.at < previous_mark.at || has_sought
         });
         if self.is_on_ring() {

@@ -136,7 +136,9 @@ impl<'a> RequestText<'a> {
                 ]
             }
             HopKind::Reply if self.is_stale_read => translated("hop-label-stale"),
-            HopKind::WaitReply if self.confirmations().is_some() => translated("hop-label-confirmed"),
+            HopKind::WaitReply if self.confirmations().is_some() => {
+                translated("hop-label-confirmed")
+            }
             HopKind::Reply | HopKind::WaitReply => {
                 same_twice(code.map_or_else(|| self.response(hop), str::to_owned))
             }

@@ -157,9 +157,9 @@ fn typed_line_has_effect(line: &str, is_change: CommandFilter) -> bool {
 /// Whether running `redis-cli` with these arguments counts as a change.
 fn redis_cli_has_effect(argv: &[String], is_change: CommandFilter) -> bool {
     if let Some(at) = argv.iter().position(|word| word == "--cluster") {
-        return argv
-            .get(at + 1)
-            .is_some_and(|subcommand| !READ_ONLY_CLUSTER_SUBCOMMANDS.contains(&subcommand.as_str()));
+        return argv.get(at + 1).is_some_and(|subcommand| {
+            !READ_ONLY_CLUSTER_SUBCOMMANDS.contains(&subcommand.as_str())
+        });
     }
     args::parse(argv).is_ok_and(|options| is_change(&options.command))
 }
@@ -188,7 +188,9 @@ pub(crate) fn most_significant_action<'a>(entries: &[&'a Entry]) -> Option<&'a E
     let major_count = entries.iter().filter(|entry| importance(entry) == Importance::Major).count();
     // A kill, disk loss and restart is described by the disk loss; a shell line that stops two servers, by the line.
     find_first(|action| matches!(action, Action::LoseDisk(_)))
-        .or_else(|| find_first(|action| matches!(action, Action::Shell { .. })).filter(|_| major_count != 1))
+        .or_else(|| {
+            find_first(|action| matches!(action, Action::Shell { .. })).filter(|_| major_count != 1)
+        })
         .or_else(|| entries.iter().max_by_key(|entry| importance(entry)).copied())
 }
 

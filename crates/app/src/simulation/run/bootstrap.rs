@@ -33,8 +33,11 @@ impl Run {
         let mut pinned = origin.clone();
         pinned.apply(&Action::Pin(pins.clone().into()), &mut ())?;
         let servers: Vec<ContainerIx> = spec.servers().map(|(ix, _)| ix).collect();
-        let mut run =
-            Run::with_roles(origin, forecast::future_roles(&pinned, &servers), old.warnings.clone());
+        let mut run = Run::with_roles(
+            origin,
+            forecast::future_roles(&pinned, &servers),
+            old.warnings.clone(),
+        );
         run.replay_action(&Action::Pin(pins.clone().into()))?;
         run.go_to_beginning();
         let zero = run.zero();

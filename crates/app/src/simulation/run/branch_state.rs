@@ -57,7 +57,12 @@ impl BranchData {
         }
     }
     /// The state for a branch that forks from this one at `entry`. Terminal input from `entry` on is dropped.
-    pub(crate) fn fork(&self, spec: &Spec, placement: ServerPlacement, entry: EntryId) -> BranchData {
+    pub(crate) fn fork(
+        &self,
+        spec: &Spec,
+        placement: ServerPlacement,
+        entry: EntryId,
+    ) -> BranchData {
         let mut data = BranchData {
             terminals: self.terminals.clone(),
             prompts: self.prompts.clone(),

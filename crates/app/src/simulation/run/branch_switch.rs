@@ -158,12 +158,17 @@ impl Run {
     /// Another visible branch with the same number.
     fn branch_with_same_number(&self, branch: BranchId) -> Option<BranchId> {
         let number = self.number_of(branch);
-        let has_same_number = |other: &BranchId| *other != branch && self.number_of(*other) == number;
+        let has_same_number =
+            |other: &BranchId| *other != branch && self.number_of(*other) == number;
         self.branch_views().map(|other| other.id).find(has_same_number)
     }
     /// Switches to branch `to` at the current time, hiding the branch that is left with `hides_left`. Returns whether
     /// the current time was reached, as in [`Run::undo_since`], and whether `to` had been hidden.
-    pub(crate) fn switch_at_current_time(&mut self, to: BranchId, hides_left: bool) -> (bool, bool) {
+    pub(crate) fn switch_at_current_time(
+        &mut self,
+        to: BranchId,
+        hides_left: bool,
+    ) -> (bool, bool) {
         let (now, from) = (self.world().now(), self.timeline.current_branch());
         let was_hidden = self.undone_branches.remove(&to);
         if hides_left {

@@ -74,7 +74,8 @@ impl Run {
         let first = before.first_operation;
         let operations =
             (first..history.end().min(first + RECENT)).filter_map(|it| history.numbered(it));
-        let acknowledged: Vec<_> = operations.filter(|it| it.outcome == Outcome::Acknowledged).collect();
+        let acknowledged: Vec<_> =
+            operations.filter(|it| it.outcome == Outcome::Acknowledged).collect();
         let (mut changes, mut expired, mut deleted) = (Vec::new(), 0, 0);
         for now in &now.masters {
             let Some(then) = before.masters.iter().find(|it| it.node == now.node) else { continue };

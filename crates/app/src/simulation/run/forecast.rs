@@ -41,7 +41,9 @@ impl FutureRole {
     pub const fn representative(self, own_index: usize) -> usize {
         match self {
             FutureRole::ReplicaOf(master) => master,
-            FutureRole::Master { .. } | FutureRole::Unassigned | FutureRole::AddedLater => own_index,
+            FutureRole::Master { .. } | FutureRole::Unassigned | FutureRole::AddedLater => {
+                own_index
+            }
         }
     }
 }

@@ -206,7 +206,9 @@ impl Index {
         }
         match entry.source {
             EntrySource::User => self.index_user_entry(position, entry, log),
-            EntrySource::Client(client) => self.index_client_entry(position, entry, client, clients),
+            EntrySource::Client(client) => {
+                self.index_client_entry(position, entry, client, clients)
+            }
             EntrySource::Container(ix) => self.index_container_entry(position, entry, ix, log),
         }
     }
@@ -224,7 +226,9 @@ impl Index {
                 | Action::Script { mode: ScriptMode::Procedure, .. },
             ) => self.typed.push(position),
             // Without a preceding shell line, this action is the only record of the command.
-            EntryKind::Action(Action::OpenClient { argv, .. }) if is_manager(argv) && !follows_shell_line => {
+            EntryKind::Action(Action::OpenClient { argv, .. })
+                if is_manager(argv) && !follows_shell_line =>
+            {
                 self.terminals.push(position);
             }
             EntryKind::Action(Action::Bytes { .. } | Action::Interrupt(_)) => {
@@ -319,5 +323,7 @@ impl Index {
 fn killed_inside(exited: &Entry, log: &[Entry]) -> bool {
     let Some(Cause::Entry(cause_id)) = exited.cause else { return false };
     let found = log.binary_search_by_key(&cause_id, |entry| entry.id);
-    found.is_ok_and(|position| matches!(log[position].kind, EntryKind::Action(Action::KillProcess(_))))
+    found.is_ok_and(|position| {
+        matches!(log[position].kind, EntryKind::Action(Action::KillProcess(_)))
+    })
 }

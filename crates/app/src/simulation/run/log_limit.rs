@@ -23,7 +23,8 @@ impl Run {
     /// Whether the cursor is at the end of a branch that should not grow any more.
     pub(crate) fn is_full(&self) -> bool {
         let max_entries = MAX_PER_BRANCH + MAX_PER_SERVER * self.shown_servers().len();
-        max_entries < self.timeline.whole_log().len() && self.timeline.horizon() <= self.world().now()
+        max_entries < self.timeline.whole_log().len()
+            && self.timeline.horizon() <= self.world().now()
     }
 
     /// The terminals that flood the log with repeated commands. Empty unless the cursor is at the end of the branch.
@@ -36,11 +37,11 @@ impl Run {
             return Vec::new();
         }
         // `redis-cli --cluster` is left out: it has no single address, and it terminates however much it prints.
-        let busy =
-            self.world().clients().filter(|it| it.prompt.is_none() && it.address.is_some());
+        let busy = self.world().clients().filter(|it| it.prompt.is_none() && it.address.is_some());
         let count_replies = |client| {
-            let is_answer =
-                |pair: &&[Entry]| pair[0].at < pair[1].at && printing_client(&pair[1]) == Some(client);
+            let is_answer = |pair: &&[Entry]| {
+                pair[0].at < pair[1].at && printing_client(&pair[1]) == Some(client)
+            };
             (client, recent.windows(2).filter(is_answer).count())
         };
         let busy: Vec<(ClientId, usize)> = busy.map(|it| count_replies(it.id)).collect();

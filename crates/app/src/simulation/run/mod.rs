@@ -323,7 +323,8 @@ impl Run {
     /// Replays a recorded action at the cursor.
     pub(crate) fn replay_action(&mut self, action: &Action) -> Result<(), Refusal> {
         // A server that this action removes keeps the colour of its last shard.
-        let server_placement = &mut self.all_branch_data[self.timeline.current_branch().0].placement;
+        let server_placement =
+            &mut self.all_branch_data[self.timeline.current_branch().0].placement;
         if server_placement.are_settled() {
             server_placement.update(self.timeline.world(), &self.servers);
         }
@@ -353,7 +354,11 @@ impl Run {
         self.user_action_count += 1;
         if self.timeline.current_branch() != from {
             let server_placement = self.all_branch_data[from.0].placement.fork(self.world().now());
-            let data = self.all_branch_data[from.0].fork(&self.initial_spec, server_placement, result.entry);
+            let data = self.all_branch_data[from.0].fork(
+                &self.initial_spec,
+                server_placement,
+                result.entry,
+            );
             self.all_branch_data.push(data);
             self.branch_numbers.push(self.next_number());
         }

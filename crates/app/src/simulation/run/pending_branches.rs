@@ -92,7 +92,8 @@ impl Run {
         self.swap_branch_state(&mut pending);
         let PendingReplay { actions, played, end, .. } = &mut *pending;
         let is_finished = self.replay_actions(actions, played, &mut events);
-        let is_finished = is_finished.map(|is_finished| is_finished && self.advance_towards(*end, &mut events));
+        let is_finished =
+            is_finished.map(|is_finished| is_finished && self.advance_towards(*end, &mut events));
         if is_finished == Ok(true) {
             self.refresh_derived_state();
         }
@@ -128,8 +129,11 @@ impl Run {
         let (replay, first) = self.timeline.start_branch_replay(next);
         let (actions, end) = self.timeline.remaining_actions(next);
         let base_data = &self.all_branch_data[next.base().0];
-        let data =
-            base_data.fork(self.timeline.world().spec(), base_data.placement.fork(replay.now()), first);
+        let data = base_data.fork(
+            self.timeline.world().spec(),
+            base_data.placement.fork(replay.now()),
+            first,
+        );
         let (places, ids) = (self.places.clone(), self.ids.clone());
         Some(Box::new(PendingReplay { replay, data, places, ids, actions, played: 0, end }))
     }

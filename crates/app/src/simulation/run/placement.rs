@@ -52,8 +52,10 @@ impl ServerPlacement {
     /// Creates the placement for servers with these predicted roles.
     pub(crate) fn new(roles: Vec<FutureRole>) -> ServerPlacement {
         let has_forecast = roles.iter().any(|role| matches!(role, FutureRole::Master { .. }));
-        let settled = if has_forecast { Settled::Always } else { Settled::No { served_since: None } };
-        let mut placement = ServerPlacement { shards: vec![Vec::new(); roles.len()], roles, settled };
+        let settled =
+            if has_forecast { Settled::Always } else { Settled::No { served_since: None } };
+        let mut placement =
+            ServerPlacement { shards: vec![Vec::new(); roles.len()], roles, settled };
         placement.number_shards();
         placement
     }
@@ -88,9 +90,12 @@ impl ServerPlacement {
     /// master's role.
     pub(super) fn subset(&self, indexes: &[usize], now: Time) -> ServerPlacement {
         let role = |(index, &server_index): (usize, &usize)| {
-            let FutureRole::ReplicaOf(master) = self.roles[server_index] else { return self.roles[server_index] };
+            let FutureRole::ReplicaOf(master) = self.roles[server_index] else {
+                return self.roles[server_index];
+            };
             let is_heir = |other: &usize| {
-                self.roles[*other] == self.roles[server_index] && self.moved_to(*other, now).is_none()
+                self.roles[*other] == self.roles[server_index]
+                    && self.moved_to(*other, now).is_none()
             };
             match indexes.binary_search(&master).ok().or_else(|| indexes.iter().position(is_heir)) {
                 Some(heir) if heir == index => self.roles[master],
@@ -170,7 +175,8 @@ impl ServerPlacement {
                 FutureRole::ReplicaOf(master) => number(master),
                 FutureRole::Unassigned | FutureRole::AddedLater => None,
             };
-            self.shards[server_index] = shard.map(|shard| (Time::default(), shard)).into_iter().collect();
+            self.shards[server_index] =
+                shard.map(|shard| (Time::default(), shard)).into_iter().collect();
         }
     }
 
@@ -180,7 +186,9 @@ impl ServerPlacement {
         // A shard nearly always has one master, and then no masters need to be compared.
         let mut masters = vec![0_usize; self.next_shard()];
         let is_master = |server_index: &usize| matches!(roles[*server_index], Role::Master(_));
-        let master_shards = (0..roles.len()).filter(is_master).filter_map(|server_index| self.shard(server_index, now));
+        let master_shards = (0..roles.len())
+            .filter(is_master)
+            .filter_map(|server_index| self.shard(server_index, now));
         master_shards.for_each(|shard| masters[shard] += 1);
         for (server_index, role) in roles.iter().enumerate() {
             let current_shard = self.shard(server_index, now);
@@ -190,7 +198,13 @@ impl ServerPlacement {
                 Role::Master(slots) => match current_shard {
                     Some(shard) if masters[shard] == 1 => current_shard,
                     Some(shard)
-                        if !self.belongs_to_other_master(shard, server_index, slots, &roles, now) =>
+                        if !self.belongs_to_other_master(
+                            shard,
+                            server_index,
+                            slots,
+                            &roles,
+                            now,
+                        ) =>
                     {
                         current_shard
                     }

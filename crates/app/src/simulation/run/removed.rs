@@ -97,7 +97,8 @@ impl Run {
         let (world, log) = (self.world(), self.log());
         let mut pairs = BTreeMap::new();
         for entry in until(self.index().membership(), log.len()).iter().map(|it| &log[*it]) {
-            let (EntrySource::Container(observer), Some(event)) = (entry.source, entry.server_event())
+            let (EntrySource::Container(observer), Some(event)) =
+                (entry.source, entry.server_event())
             else {
                 continue;
             };
@@ -113,7 +114,9 @@ impl Run {
         }
         let mut servers = BTreeMap::new();
         for ((ix, observer), at) in pairs {
-            if let Some(at) = at.filter(|_| !servers.contains_key(&ix) && is_member(world, observer)) {
+            if let Some(at) =
+                at.filter(|_| !servers.contains_key(&ix) && is_member(world, observer))
+            {
                 servers.insert(ix, at);
             }
         }

@@ -62,8 +62,10 @@ impl CreateSteps {
     /// because a pasted command may hold a password.
     fn packed(&self) -> Option<String> {
         let lines = self.transcript.lines.iter();
-        let create_lines = lines.filter(|line| line.step.is_some() && !line.text.contains("redis-cli "));
-        let packed = pack(&create_lines.map(|line| line.text.as_str()).collect::<Vec<_>>().join("\n"));
+        let create_lines =
+            lines.filter(|line| line.step.is_some() && !line.text.contains("redis-cli "));
+        let packed =
+            pack(&create_lines.map(|line| line.text.as_str()).collect::<Vec<_>>().join("\n"));
         (packed.len() <= MAX_OUTPUT_BYTES).then_some(packed)
     }
 }

@@ -67,7 +67,9 @@ pub(crate) enum BuildError {
 impl Builder {
     /// Creates a builder with the layout that this browser has saved.
     pub(crate) fn restore(browser: &BrowserState) -> Builder {
-        let Some(stored) = browser.local_storage.get(STORAGE_KEY) else { return Builder::default() };
+        let Some(stored) = browser.local_storage.get(STORAGE_KEY) else {
+            return Builder::default();
+        };
         let pairs = stored.split('&').filter_map(|pair| pair.split_once('='));
         let pairs: Vec<_> =
             pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();

@@ -122,9 +122,14 @@ impl Plan {
     pub(crate) fn change(&self, node: Option<usize>) -> Option<PairChange> {
         let change_of = |master: usize| {
             let this_master = Some(master);
-            let drafted = |it: &usize| self.nodes[*it].draft == this_master && self.nodes[*it].master != this_master;
+            let drafted = |it: &usize| {
+                self.nodes[*it].draft == this_master && self.nodes[*it].master != this_master
+            };
             let drafted = node.into_iter().chain(0..self.nodes.len()).find(drafted)?;
-            let replica = self.nodes.iter().position(|it| it.master == this_master && it.draft != this_master)?;
+            let replica = self
+                .nodes
+                .iter()
+                .position(|it| it.master == this_master && it.draft != this_master)?;
             Some(PairChange { master, drafted, replica })
         };
         let concerned = node.map(|node| self.nodes[node].draft.unwrap_or(node));
@@ -168,6 +173,10 @@ impl Plan {
             |part: fn(&PlannedNode) -> String| self.nodes.iter().map(part).collect::<Vec<_>>();
         let are_distinct =
             |names: &Vec<String>| (0..names.len()).all(|n| !names[..n].contains(&names[n]));
-        parts.into_iter().map(names_by).find(are_distinct).unwrap_or_else(|| names_by(PlannedNode::address))
+        parts
+            .into_iter()
+            .map(names_by)
+            .find(are_distinct)
+            .unwrap_or_else(|| names_by(PlannedNode::address))
     }
 }

@@ -87,7 +87,8 @@ pub(super) fn planned_at(spec: &Spec) -> Option<Time> {
 /// The output of the lab's own create job. If it has none, runs create on all its servers with `replicas` per master.
 pub(super) fn run_create(spec: &Spec, seed: Seed, replicas: usize) -> Option<CreateOutput> {
     let own_job = spec.is_fresh().then(|| until_plan(spec, seed));
-    own_job.and_then(|(output, world)| output.finish(world))
+    own_job
+        .and_then(|(output, world)| output.finish(world))
         .or_else(|| create_anew(spec, seed, replicas))
 }
 

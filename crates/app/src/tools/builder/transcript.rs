@@ -165,8 +165,8 @@ impl Reader {
         let is_wait =
             self.step == MEET_STEP && text.trim().trim_matches('.').split(' ').count() == 1;
         let is_detail = is_wait || DETAILS.iter().any(|part| text.contains(part));
-        let step =
-            (marked_step.is_some() || heading.is_some() || is_failure || is_detail).then_some(self.step);
+        let step = (marked_step.is_some() || heading.is_some() || is_failure || is_detail)
+            .then_some(self.step);
         let nodes = if step.is_some() { self.take_values(text) } else { Vec::new() };
         self.transcript.lines.push(Line { text: text.to_owned(), step, nodes, is_failure });
     }

@@ -255,7 +255,8 @@ impl Options {
             }
             Tool::Rehearse => {
                 let script = Script::new(script, files).map_err(TaskError::Script)?;
-                let rehearsal = Rehearsal::new(cluster, 0..seeds?, script)?.with_thresholds(limits?);
+                let rehearsal =
+                    Rehearsal::new(cluster, 0..seeds?, script)?.with_thresholds(limits?);
                 let has_failures = self.get("no-failures").is_empty();
                 ToolAnalysis::Rehearse(Box::new(if has_failures {
                     rehearsal

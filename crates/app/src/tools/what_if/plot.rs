@@ -182,7 +182,10 @@ impl Plot {
             }
             let no_value_label =
                 values().any(|value| value.is_none()).then(|| measure.describe(lang, None));
-            self.shapes.extend(no_value_label.map(|no_value_label| text_at("end bad", width, self.size.1, no_value_label)));
+            self.shapes.extend(
+                no_value_label
+                    .map(|no_value_label| text_at("end bad", width, self.size.1, no_value_label)),
+            );
         }
         self.size.1 += MARGIN;
     }

@@ -88,14 +88,16 @@ pub(super) fn run(simulation: &mut Simulation, line: &str, from: ClientId) -> Co
     }
     // Drop the final newline after the names that commands such as `docker kill` print, so that a client can compare
     // them.
-    let trims_newline = changes_containers && call.is_some_and(|call| call.tool == DockerTool::Docker);
+    let trims_newline =
+        changes_containers && call.is_some_and(|call| call.tool == DockerTool::Docker);
     simulation.run_for_client(from, &Action::script_job(Place::Host, line), trims_newline)
 }
 
 /// Applies a Docker command without waiting, since time is paused. The reply names the affected containers.
 fn apply_immediately(simulation: &mut Simulation, line: &str) -> Option<Reply> {
     let words = slotlab_client_tools::shell::literal_command(line)?;
-    let ConsoleCommand::Lifecycle(lifecycle) = of_words(&words, simulation.world.spec(), Place::Host)
+    let ConsoleCommand::Lifecycle(lifecycle) =
+        of_words(&words, simulation.world.spec(), Place::Host)
     else {
         return None;
     };
@@ -137,7 +139,12 @@ pub(super) fn interrupt(simulation: &mut Simulation) -> Reply {
 
 impl Simulation {
     /// Starts a program or types to one; `from` is answered when it has ended or asks a question.
-    fn run_for_client(&mut self, from: ClientId, action: &Action, trims_newline: bool) -> CommandReply {
+    fn run_for_client(
+        &mut self,
+        from: ClientId,
+        action: &Action,
+        trims_newline: bool,
+    ) -> CommandReply {
         self.collector.programs.before_start();
         let result = self.apply_action(action);
         let program = match (action, &result) {

@@ -50,7 +50,9 @@ impl Modes {
             ("--scan", _) => self.scan = true,
             ("--pipe", _) => self.pipe = true,
             ("-x", _) => self.stdin_last = true,
-            _ if is_among(UNSIMULATED_FLAGS) || value.is_some() && is_among(UNSIMULATED_WITH_VALUE) => {
+            _ if is_among(UNSIMULATED_FLAGS)
+                || value.is_some() && is_among(UNSIMULATED_WITH_VALUE) =>
+            {
                 return Err(EarlyExit::not_simulated(name));
             }
             _ if is_among(NEWER_OPTIONS) => {

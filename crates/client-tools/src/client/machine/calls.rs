@@ -14,7 +14,13 @@ const WAIT_TIMEOUT: u32 = 500;
 
 impl ClusterClient {
     /// Begins a call. The previous one must have its result.
-    pub(crate) fn call(&mut self, now: Time, command: Argv, slot: Slot, wait_replicas: u32) -> CallId {
+    pub(crate) fn call(
+        &mut self,
+        now: Time,
+        command: Argv,
+        slot: Slot,
+        wait_replicas: u32,
+    ) -> CallId {
         self.current = Some(CallId(self.next_call));
         self.begin_call(now, command, slot, wait_replicas, CallMode::Blocking)
     }

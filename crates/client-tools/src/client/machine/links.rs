@@ -54,7 +54,10 @@ impl ClusterClient {
         (link.phase, link.dialed_at) = (Phase::Connecting, self.now);
         self.effects.push(ClientEffect::Connect(id, link.address.clone()));
         let discovery_timeout = self.policy.discovery.timeout.filter(|_| link.is_dedicated);
-        let timeout = min_timeout(discovery_timeout, self.policy.timeouts.connect.or(self.policy.timeouts.read));
+        let timeout = min_timeout(
+            discovery_timeout,
+            self.policy.timeouts.connect.or(self.policy.timeouts.read),
+        );
         self.set_link_timer(id, timeout.map(|it| (it, Timer::Abort(id, Failure::ConnectTimeout))));
     }
 

@@ -30,7 +30,11 @@ impl Version {
         let wanted = self.series();
         let ranked = presets.iter().filter_map(|preset| {
             let measured = Version::of(preset)?.series();
-            let rank = (measured.0 == wanted.0, (measured <= wanted).then_some(measured), Reverse(measured));
+            let rank = (
+                measured.0 == wanted.0,
+                (measured <= wanted).then_some(measured),
+                Reverse(measured),
+            );
             (measured.0.abs_diff(wanted.0) <= MAX_MAJOR_DISTANCE).then_some((rank, *preset))
         });
         ranked.max_by_key(|(rank, _)| *rank).map(|(_, preset)| preset)

@@ -59,8 +59,10 @@ fn shared_namespaces(
 ) {
     for (namespace_ix, namespace) in namespaces.list.iter().enumerate() {
         let Some(owner) = namespace.owner.map(|ix| &planned[usize::from(ix.0)]) else { continue };
-        let server_count =
-            servers.iter().filter(|s| usize::from(namespaces.by_container[s.ix].0) == namespace_ix).count();
+        let server_count = servers
+            .iter()
+            .filter(|s| usize::from(namespaces.by_container[s.ix].0) == namespace_ix)
+            .count();
         // One of several containers that only hold an address is a deliberate stand-in for a host.
         let is_server =
             servers.iter().any(|s| namespace.owner.is_some_and(|ix| usize::from(ix.0) == s.ix));
@@ -122,11 +124,15 @@ fn ports_unused(
     diagnostics: &mut Diagnostics,
 ) {
     for (ix, it) in planned.iter().enumerate().filter(|(_, it)| it.parent_container.is_none()) {
-        let shares_namespace =
-            |server: &&ServerContainer| namespaces.by_container[server.ix] == namespaces.by_container[ix];
-        let has_known_server = servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
-            && !it.has_unknown_program;
-        for port in it.service.ports.iter().filter(|_| has_known_server && namespaces.has_own_network[ix]) {
+        let shares_namespace = |server: &&ServerContainer| {
+            namespaces.by_container[server.ix] == namespaces.by_container[ix]
+        };
+        let has_known_server =
+            servers.iter().any(|server| server.ix == ix && !server.built.lacks_config_file)
+                && !it.has_unknown_program;
+        for port in
+            it.service.ports.iter().filter(|_| has_known_server && namespaces.has_own_network[ix])
+        {
             let number = port.publish.container_port;
             let listens = |server: &ServerContainer| {
                 let config = &server.built.server.config;
@@ -177,13 +183,19 @@ fn check_config(
     if config.requirepass.is_some() && config.masterauth.is_none() {
         diagnostics.add(built.place("requirepass"), DiagnosticCode::MasterauthMissing, []);
     }
-    let has_other_namespaces =
-        servers.iter().any(|other| namespaces.by_container[other.ix] != namespaces.by_container[*ix]);
-    if has_other_namespaces && !config.bind.is_empty() && config.bind.iter().all(IpAddr::is_loopback) {
+    let has_other_namespaces = servers
+        .iter()
+        .any(|other| namespaces.by_container[other.ix] != namespaces.by_container[*ix]);
+    if has_other_namespaces
+        && !config.bind.is_empty()
+        && config.bind.iter().all(IpAddr::is_loopback)
+    {
         let address = [("address", config.bind[0].to_string())];
         diagnostics.add(built.place("bind"), DiagnosticCode::BindLoopback, address);
     }
-    if let Some(ip) = config.announce_ip.as_ref().filter(|ip| has_other_namespaces && is_loopback(ip)) {
+    if let Some(ip) =
+        config.announce_ip.as_ref().filter(|ip| has_other_namespaces && is_loopback(ip))
+    {
         let address = [("address", ip.to_string())];
         diagnostics.add_once(
             built.place("cluster-announce-ip"),
@@ -205,7 +217,8 @@ fn check_bind(server: &ServerContainer, namespaces: &Namespaces, diagnostics: &m
     let namespace = namespaces.of(server.ix);
     // On another machine, Docker may assign another address of the same range.
     let may_match = |assigned: Ipv4Addr, ip: Ipv4Addr| {
-        assigned == ip || !namespace.dynamic_networks.is_empty() && assigned.octets()[0] == ip.octets()[0]
+        assigned == ip
+            || !namespace.dynamic_networks.is_empty() && assigned.octets()[0] == ip.octets()[0]
     };
     let is_foreign = |ip: &Ipv4Addr| {
         !ip.is_loopback()
@@ -238,7 +251,8 @@ fn check_published_ports(
     if !config.cluster_enabled || port_of(config.port).is_none() {
         return;
     }
-    let at = &port_location(server, namespaces).unwrap_or_else(|| server.container.service.at.clone());
+    let at =
+        &port_location(server, namespaces).unwrap_or_else(|| server.container.service.at.clone());
     // Skip the warning if the check of the create job has already reported this as an error.
     if port_of(config.bus_port()).is_none() && !diagnostics.has(DiagnosticCode::BusPortClosed) {
         let args = [("port", config.port.to_string()), ("bus", config.bus_port().to_string())];
@@ -276,7 +290,8 @@ fn bridge_address(namespace: &Namespace) -> Option<Ipv4Addr> {
 fn port_location(server: &ServerContainer, namespaces: &Namespaces) -> Option<FilePlace> {
     let port = server.built.server.config.port;
     let entry = server.container.service.ports.iter().find(|p| p.publish.container_port == port);
-    let is_shared = namespaces.of(server.ix).owner.map(|owner| usize::from(owner.0)) != Some(server.ix);
+    let is_shared =
+        namespaces.of(server.ix).owner.map(|owner| usize::from(owner.0)) != Some(server.ix);
     entry.filter(|_| !is_shared).map(|port| port.at.clone())
 }
 

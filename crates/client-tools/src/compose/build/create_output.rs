@@ -121,7 +121,8 @@ fn locate(entries: &[Entry], routes: &Routes) -> Result<Vec<PinnedNode>, Diagnos
     let planned = routes.planned.iter().enumerate();
     let Some(job) = planned.flat_map(|(ix, it)| CreateJob::all(ix, it)).next() else {
         let with_addresses = || entries.iter().map(|entry| (entry, entry.address));
-        let by_address = (0..routes.planned.len()).find_map(|from| resolve(with_addresses(), routes, from));
+        let by_address =
+            (0..routes.planned.len()).find_map(|from| resolve(with_addresses(), routes, from));
         return by_address
             .or_else(|| by_port(entries, routes))
             .ok_or(DiagnosticCode::CreateOutputNodes);

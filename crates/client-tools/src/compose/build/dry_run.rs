@@ -118,7 +118,9 @@ pub(super) fn dry_run_restart(mut start: StartCommand) -> SecondStart {
     SecondStart {
         files: run.files().clone(),
         deletion: first_run.deletion.or(reset.map(str::to_owned)),
-        fails: second_run.ends() && second_run.servers.is_empty() && second_run.foreground.is_none(),
+        fails: second_run.ends()
+            && second_run.servers.is_empty()
+            && second_run.foreground.is_none(),
         is_supervised: is_repeated || run.has_supervisor(),
     }
 }
@@ -128,7 +130,8 @@ fn answer_syscalls(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>
     let mut result = DryRun::default();
     let (mut slept, mut waited_for_server) = (Millis(0), false);
     for syscall_count in 0.. {
-        if MAX_SYSCALLS + result.calls.len() <= syscall_count || MAX_CLI_CALLS < result.calls.len() {
+        if MAX_SYSCALLS + result.calls.len() <= syscall_count || MAX_CLI_CALLS < result.calls.len()
+        {
             break;
         }
         let pause = run.resume();
@@ -150,8 +153,11 @@ fn answer_syscalls(run: &mut ScriptRun, resolve: &dyn Fn(&str) -> Option<String>
                 waited_for_server |= is_read_only;
                 // A single call becomes a job and needs its whole input. Later inputs are truncated: only create's
                 // confirmation is read from them, and a loop may pass a large file to each call.
-                let kept_input =
-                    if result.calls.is_empty() { input } else { input.chars().take(1024).collect() };
+                let kept_input = if result.calls.is_empty() {
+                    input
+                } else {
+                    input.chars().take(1024).collect()
+                };
                 let input = Some(kept_input).filter(|input| !input.is_empty());
                 let call = CliCall { argv, input, slept, waited_for_server };
                 result.needs_shell |= is_read_only;

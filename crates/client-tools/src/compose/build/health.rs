@@ -18,7 +18,8 @@ pub(super) fn check(
     diagnostics: &mut Diagnostics,
 ) {
     let dependencies = services.iter().flat_map(|service| &service.depends_on);
-    for dependency in dependencies.filter(|it| it.condition == Condition::Healthy && it.is_required) {
+    for dependency in dependencies.filter(|it| it.condition == Condition::Healthy && it.is_required)
+    {
         let name = &dependency.service.value;
         let Some(target) = services.iter().find(|it| it.name == *name) else { continue };
         let mut args = vec![("service", name.clone())];
@@ -34,7 +35,12 @@ pub(super) fn check(
             && let Some(ix) = planned.iter().position(|it| it.service.name == *name)
             && let Some(argv) = deciding_command(&test.words)
             && let Some(reason) = failure(&planned[ix], &argv, || {
-                namespaces.by_container.iter().filter(|it| **it == namespaces.by_container[ix]).count() == 1
+                namespaces
+                    .by_container
+                    .iter()
+                    .filter(|it| **it == namespaces.by_container[ix])
+                    .count()
+                    == 1
             })
         {
             args.push(("reason", reason));

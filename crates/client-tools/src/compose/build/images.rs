@@ -111,7 +111,8 @@ pub(super) fn environment(
 ) -> Env {
     let mut container_env = Env::default();
     // An env file can name the variables of `environment:`, too.
-    let mut outer_env = if service.env_files.is_empty() { Env::default() } else { inputs.env.clone() };
+    let mut outer_env =
+        if service.env_files.is_empty() { Env::default() } else { inputs.env.clone() };
     for (name, value) in
         service.environment.iter().filter(|(name, _)| inputs.env.get(name).is_none())
     {

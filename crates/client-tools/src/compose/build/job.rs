@@ -154,7 +154,8 @@ impl<'a> CreateJob<'a> {
         let replicas = value("--cluster-replicas").and_then(|text| text.parse().ok()).unwrap_or(0);
         let has_yes_flag = after.iter().any(|word| word == "--cluster-yes");
         let has_piped_yes = stdin.is_some_and(|text| text.starts_with("yes"));
-        let nodes = addresses.into_iter().filter_map(|word| address(word)).take(MAX_NODES).collect();
+        let nodes =
+            addresses.into_iter().filter_map(|word| address(word)).take(MAX_NODES).collect();
         let (confirmed, sleep) = (has_yes_flag || has_piped_yes, Millis(0));
         Some(CreateJob {
             ix,
@@ -218,9 +219,12 @@ impl<'a> CreateJob<'a> {
             })
         };
         let dependencies = &self.container.service.depends_on;
-        let is_health_checked = !dependencies.is_empty() && dependencies.iter().all(|dependency| waits_for_health(&dependency.service.value));
+        let is_health_checked = !dependencies.is_empty()
+            && dependencies.iter().all(|dependency| waits_for_health(&dependency.service.value));
         if self.sleep == Millis(0) && !is_health_checked && !self.waited_for_nodes {
-            let at = dependencies.first().map_or(&self.container.service.at, |dependency| &dependency.service.at);
+            let at = dependencies
+                .first()
+                .map_or(&self.container.service.at, |dependency| &dependency.service.at);
             let args = [
                 ("service", self.container.service.name.clone()),
                 ("nodes", self.nodes.len().to_string()),
@@ -270,15 +274,18 @@ impl<'a> CreateJob<'a> {
     ) {
         let it = &routes.planned[node];
         let Some(bus) = port.checked_add(BUS_OFFSET) else { return };
-        let bus_port_of = |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
+        let bus_port_of =
+            |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
         let end = routes.destination(self.ix, host, bus);
         let is_open = end.is_some_and(|end| routes.servers(end, bus_port_of).contains(&node));
         let is_clustered = it.server().is_some_and(|server| server.config.cluster_enabled);
         if is_clustered && !is_open && !it.has_unknown_program {
             let container_bus = bus_port_of(it).unwrap_or_default();
             let at = it.service.ports.first().map_or(&it.service.at, |port| &port.at);
-            let args =
-                [("address", format!("{host}:{bus}")), ("publish", format!("{bus}:{container_bus}"))];
+            let args = [
+                ("address", format!("{host}:{bus}")),
+                ("publish", format!("{bus}:{container_bus}")),
+            ];
             diagnostics.add_once(at, DiagnosticCode::BusPortClosed, args);
         }
     }

@@ -208,7 +208,9 @@ impl StartTemplate {
         }
         let server = |args: &[String]| {
             let mut args = args.to_vec();
-            if let Some(flags) = self.variables.get("VALKEY_EXTRA_FLAGS").filter(|_| has_official_entry) {
+            if let Some(flags) =
+                self.variables.get("VALKEY_EXTRA_FLAGS").filter(|_| has_official_entry)
+            {
                 args.extend(flags.split_whitespace().map(str::to_owned));
             }
             let is_plain = args.first().is_none_or(|first| first != "-")
@@ -307,7 +309,8 @@ impl StartTemplate {
         if run.ends() && run.foreground.is_none() {
             diagnostics.add(at, DiagnosticCode::ShellEnds, [("service", service.name.clone())]);
         }
-        let mut additional: Vec<Launch> = run.servers.iter().filter(is_data_server).map(server).collect();
+        let mut additional: Vec<Launch> =
+            run.servers.iter().filter(is_data_server).map(server).collect();
         let ends = run.ends();
         let shell =
             || Launch::Shell { start: Arc::new(start.clone()), calls: run.calls.clone(), ends };

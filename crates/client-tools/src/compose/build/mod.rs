@@ -217,7 +217,8 @@ fn active_services<'a>(
 ) -> Vec<&'a ComposeService> {
     let has_wildcard = profiles.iter().any(|name| name == "*");
     let is_active = |service: &&ComposeService| {
-        has_wildcard || service.profiles.is_empty()
+        has_wildcard
+            || service.profiles.is_empty()
             || service.profiles.iter().any(|name| profiles.contains(name))
     };
     for service in project.services.iter().filter(|service| !is_active(service)) {
@@ -438,7 +439,8 @@ fn container(
         let condition = start_condition(it.service, planned, dependency_ix);
         for (container_ix, other) in planned.iter().enumerate() {
             if other.service_index == dependency_ix && other.parent_container.is_none() {
-                depends_on.push(Dependency { container: ContainerIx(container_ix as u16), condition });
+                depends_on
+                    .push(Dependency { container: ContainerIx(container_ix as u16), condition });
             }
         }
     }
@@ -482,7 +484,8 @@ fn start_condition(
     let Some(other) = planned.iter().find(|planned| planned.service_index == dependency_ix) else {
         return DependencyCondition::Started;
     };
-    let dependency = service.depends_on.iter().find(|dependency| dependency.service.value == other.service.name);
+    let dependency =
+        service.depends_on.iter().find(|dependency| dependency.service.value == other.service.name);
     // A job that is not simulated is assumed to succeed at once.
     let is_skipped = other.launch == Launch::Other && !other.never_succeeds;
     match (dependency.map(|dependency| dependency.condition), other.service.health) {

@@ -113,10 +113,14 @@ impl Namespaces {
                     .iter()
                     .position(|own| own.addresses.iter().any(|(_, own)| own.to_string() == ip))
             };
-            let links =
-                service.links.iter().filter_map(|(name, alias)| Some((namespace_of_service(name)?, alias)));
-            let hosts =
-                service.extra_hosts.iter().filter_map(|(alias, ip)| Some((namespace_of_ip(ip)?, alias)));
+            let links = service
+                .links
+                .iter()
+                .filter_map(|(name, alias)| Some((namespace_of_service(name)?, alias)));
+            let hosts = service
+                .extra_hosts
+                .iter()
+                .filter_map(|(alias, ip)| Some((namespace_of_ip(ip)?, alias)));
             for (namespace, alias) in links.chain(hosts).collect::<Vec<_>>() {
                 if !self.list[namespace].names.contains(alias) {
                     self.list[namespace].names.push(alias.clone());
@@ -136,9 +140,11 @@ impl Namespaces {
         match (name.parse(), name) {
             (Ok(address), _) => vec![address],
             (_, "localhost") => vec![Ipv4Addr::LOCALHOST],
-            (_, "host.docker.internal") => {
-                own_addresses.iter().take(1).map(|(net, _)| networks[usize::from(net.0)].gateway).collect()
-            }
+            (_, "host.docker.internal") => own_addresses
+                .iter()
+                .take(1)
+                .map(|(net, _)| networks[usize::from(net.0)].gateway)
+                .collect(),
             _ => {
                 let with_name =
                     self.list.iter().filter(|space| space.names.iter().any(|known| known == name));

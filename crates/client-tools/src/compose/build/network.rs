@@ -66,7 +66,8 @@ impl<'a> Networks<'a> {
             .filter(|def| used.contains(def.key.as_str()))
             .collect();
         let existing = running.map_or(&[][..], |spec| &spec.networks);
-        let used_ports = running.iter().flat_map(|spec| &spec.namespaces).flat_map(|own| &own.published);
+        let used_ports =
+            running.iter().flat_map(|spec| &spec.namespaces).flat_map(|own| &own.published);
         let free_port = used_ports
             .map(|publish| publish.host_port.saturating_add(1))
             .fold(FIRST_EPHEMERAL_PORT, u16::max);
@@ -105,12 +106,16 @@ impl<'a> Networks<'a> {
         let mut free = pools().filter(|&pool| !reserved().any(|other| overlap(other, pool)));
         for (def, preset) in defs.iter().zip(&preset) {
             let Some((subnet, prefix_len)) = preset.or_else(|| free.next()) else { continue };
-            let default_network = Network { name: name(def), subnet, prefix: prefix_len, gateway: next(subnet) };
+            let default_network =
+                Network { name: name(def), subnet, prefix: prefix_len, gateway: next(subnet) };
             // `docker run` names a running network without its gateway.
-            let old = existing.iter().find(|old| def.subnet.is_none() && old.name == default_network.name);
+            let old = existing
+                .iter()
+                .find(|old| def.subnet.is_none() && old.name == default_network.name);
             networks.add(
                 &def.key,
-                old.cloned().unwrap_or_else(|| configured(default_network, def, services, diagnostics)),
+                old.cloned()
+                    .unwrap_or_else(|| configured(default_network, def, services, diagnostics)),
             );
         }
         networks
@@ -119,8 +124,11 @@ impl<'a> Networks<'a> {
     /// The namespace owned by the running container with this name.
     fn running_namespace(&self, container: &str) -> Option<&'a Namespace> {
         let spec = self.running?;
-        let (ix, candidate) =
-            spec.containers.iter().enumerate().find(|(_, candidate)| candidate.name == container)?;
+        let (ix, candidate) = spec
+            .containers
+            .iter()
+            .enumerate()
+            .find(|(_, candidate)| candidate.name == container)?;
         let namespace = spec.namespaces.get(usize::from(candidate.namespace.0))?;
         (usize::from(namespace.owner?.0) == ix).then_some(namespace)
     }
@@ -135,7 +143,9 @@ impl<'a> Networks<'a> {
 
     /// Whether the address is in one of the networks.
     pub(super) fn contains(&self, ip: Ipv4Addr) -> bool {
-        self.list.iter().any(|network| ip.to_bits() & mask(network.prefix) == network.subnet.to_bits())
+        self.list
+            .iter()
+            .any(|network| ip.to_bits() & mask(network.prefix) == network.subnet.to_bits())
     }
 
     /// Keeps the fixed addresses and host ports of `service` free for it.
@@ -205,7 +215,8 @@ impl<'a> Networks<'a> {
         container: &str,
         number: u16,
     ) -> Vec<Publish> {
-        let old_ports = self.running_namespace(container).map_or(&[][..], |namespace| &namespace.published);
+        let old_ports =
+            self.running_namespace(container).map_or(&[][..], |namespace| &namespace.published);
         let mut published = Vec::new();
         for port in &service.ports {
             let Publish { host_port, container_port, .. } = port.publish;

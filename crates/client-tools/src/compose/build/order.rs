@@ -31,7 +31,8 @@ pub(super) fn order(
         for dependency in &service.depends_on {
             match index.get(&dependency.service.value) {
                 Some(&ix) => prerequisites.push(ix),
-                None if !dependency.is_required && is_service(project, &dependency.service.value) => {}
+                None if !dependency.is_required
+                    && is_service(project, &dependency.service.value) => {}
                 None => {
                     let name = [("name", dependency.service.value.clone())];
                     diagnostics.add(&dependency.service.at, DiagnosticCode::ServiceMissing, name);

@@ -70,7 +70,10 @@ impl Routes<'_> {
             return self.resolve_host_port(address, port);
         }
         let has_address = |namespace: &Namespace| {
-            namespace.addresses.iter().any(|&(net, ip)| ip == address && self.can_reach(origin, net))
+            namespace
+                .addresses
+                .iter()
+                .any(|&(net, ip)| ip == address && self.can_reach(origin, net))
         };
         let namespace = self.namespaces.list.iter().position(has_address)?;
         Some(NamespacePort { namespace: NamespaceIx(namespace as u16), port })
@@ -101,8 +104,10 @@ impl Routes<'_> {
         let host = spaces().find(|(_, namespace)| namespace.owner.is_none());
         let listens = |endpoint: &NamespacePort| {
             let client_port = |it: &PlannedContainer| it.server().map(|server| server.config.port);
-            let bus_port_of = |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
-            !self.servers(*endpoint, client_port).is_empty() || !self.servers(*endpoint, bus_port_of).is_empty()
+            let bus_port_of =
+                |it: &PlannedContainer| it.server().map(|server| server.config.bus_port());
+            !self.servers(*endpoint, client_port).is_empty()
+                || !self.servers(*endpoint, bus_port_of).is_empty()
         };
         if let Some(here) = host.map(|(ix, _)| endpoint(ix, port)).filter(listens) {
             return Some(here);

@@ -153,8 +153,15 @@ impl PlannedContainer<'_> {
         };
         let paths = [folder.clone(), file];
         let folder = paths::disk(self.service, &self.name, &folder).to_string();
-        self.server =
-            Some(BuiltServer { server, loaded, at, file: file_read, folder, paths, lacks_config_file });
+        self.server = Some(BuiltServer {
+            server,
+            loaded,
+            at,
+            file: file_read,
+            folder,
+            paths,
+            lacks_config_file,
+        });
     }
 
     /// Whether `path` is in a folder of the host that the container cannot write to.

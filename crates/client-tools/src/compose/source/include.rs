@@ -79,9 +79,19 @@ impl Loader<'_> {
 
     /// Adds the entries of `imported_section` to the section `key` of `root`. If both have a name, the entry of `root` is merged
     /// over the other.
-    fn merge_section(&mut self, root: &YamlValue, key: &str, imported_section: &YamlValue) -> YamlValue {
-        let Some(own_section) = root.get(key) else { return root.with(key, imported_section.clone()) };
-        if !self.charge_copies(own_section.entries().len() + imported_section.entries().len(), imported_section) {
+    fn merge_section(
+        &mut self,
+        root: &YamlValue,
+        key: &str,
+        imported_section: &YamlValue,
+    ) -> YamlValue {
+        let Some(own_section) = root.get(key) else {
+            return root.with(key, imported_section.clone());
+        };
+        if !self.charge_copies(
+            own_section.entries().len() + imported_section.entries().len(),
+            imported_section,
+        ) {
             return root.clone();
         }
         let mut entries = own_section.entries().to_vec();

@@ -24,7 +24,8 @@ impl Reindented {
 
 /// Indents the lines that are too far to the left.
 pub(super) fn reindent(text: &str) -> Reindented {
-    let mut result = Reindented { text: String::with_capacity(text.len()), ..Reindented::default() };
+    let mut result =
+        Reindented { text: String::with_capacity(text.len()), ..Reindented::default() };
     let mut open = OpenConstructs::default();
     for line in text.split_inclusive('\n') {
         let indent = line.len() - line.trim_start_matches(' ').len();
@@ -90,7 +91,11 @@ impl OpenConstructs {
                 // An anchor or a tag is followed by its value.
                 at_value_start |= std::mem::take(&mut after_anchor);
                 let is_indentation = out.ends_with('\n') || previous == ' ' && key.is_none();
-                out.push(if letter == '\t' && at_value_start && !is_indentation { ' ' } else { letter });
+                out.push(if letter == '\t' && at_value_start && !is_indentation {
+                    ' '
+                } else {
+                    letter
+                });
                 previous = letter;
                 continue;
             }

@@ -225,7 +225,12 @@ impl Lexer {
     }
 
     /// Reads the expansion after a `$` or an opening backtick.
-    fn expansion(&mut self, opener: char, word: &mut Word, quoted: bool) -> Result<(), SyntaxError> {
+    fn expansion(
+        &mut self,
+        opener: char,
+        word: &mut Word,
+        quoted: bool,
+    ) -> Result<(), SyntaxError> {
         self.enter()?;
         let part = if opener == '`' {
             WordPart::CommandSubstitution { list: self.backticks()?, quoted }
@@ -389,7 +394,8 @@ impl Lexer {
     /// Reads the body of the here-document whose delimiter comes next. `indented` strips leading tabs, as `<<-` does.
     pub(super) fn here_document(&mut self, indented: bool) -> Result<Word, SyntaxError> {
         let ShellToken::Word(delimiter) = self.token()? else { return Err(SyntaxError) };
-        let is_literal = delimiter.0.iter().any(|part| matches!(part, WordPart::Text { quoted: true, .. }));
+        let is_literal =
+            delimiter.0.iter().any(|part| matches!(part, WordPart::Text { quoted: true, .. }));
         let delimiter: String = delimiter
             .0
             .iter()
@@ -398,7 +404,8 @@ impl Lexer {
                 _ => "",
             })
             .collect();
-        let Some(newline_at) = (self.position..self.text.len()).find(|&at| self.text[at] == '\n') else {
+        let Some(newline_at) = (self.position..self.text.len()).find(|&at| self.text[at] == '\n')
+        else {
             self.is_unfinished = true;
             return Ok(Word::default());
         };

@@ -21,11 +21,14 @@ pub fn outline(text: &str) -> Outline {
         let chars = byte_ranges.get(range.start..range.end.min(byte_ranges.len()))?;
         Some(chars.first()?.start..chars.last()?.end)
     };
-    let all_in_bytes = |ranges: Vec<Range<usize>>| ranges.into_iter().filter_map(in_bytes).collect();
+    let all_in_bytes =
+        |ranges: Vec<Range<usize>>| ranges.into_iter().filter_map(in_bytes).collect();
     let found = lexer.outline.unwrap_or_default();
     Outline {
         comments: all_in_bytes(found.comments),
         commands: found.commands.into_iter().map(all_in_bytes).collect(),
-        heredocs: all_in_bytes(lexer.heredoc_ends.into_iter().map(|(start, end)| start..end).collect()),
+        heredocs: all_in_bytes(
+            lexer.heredoc_ends.into_iter().map(|(start, end)| start..end).collect(),
+        ),
     }
 }

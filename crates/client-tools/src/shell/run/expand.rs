@@ -170,12 +170,15 @@ impl Shell<'_> {
                     let mut chars = piece.text.chars().peekable();
                     while let Some(letter) = chars.next() {
                         if !separators.contains(letter) {
-                            current.get_or_insert_default()
+                            current
+                                .get_or_insert_default()
                                 .push(letter.encode_utf8(&mut [0; 4]), false);
                             continue;
                         }
                         finished.extend(
-                            current.take().or_else(|| (!letter.is_whitespace()).then(Field::default)),
+                            current
+                                .take()
+                                .or_else(|| (!letter.is_whitespace()).then(Field::default)),
                         );
                         while chars
                             .next_if(|next| next.is_whitespace() && separators.contains(*next))
@@ -282,7 +285,11 @@ impl Shell<'_> {
         }
         let values: Arc<Vec<String>> = match name {
             "PIPESTATUS" => Arc::new(state.pipe_status.iter().map(i32::to_string).collect()),
-            _ => state.variables.get(name).map(|variable| variable.values.clone()).unwrap_or_default(),
+            _ => state
+                .variables
+                .get(name)
+                .map(|variable| variable.values.clone())
+                .unwrap_or_default(),
         };
         if values.is_empty() && UNSUPPORTED_VARIABLES.split(' ').any(|it| it == name) {
             self.note_unsupported(&format!("${name}"));
@@ -388,7 +395,11 @@ impl Shell<'_> {
         }
     }
 
-    fn map_values(&mut self, values: Values, transform: impl Fn(&str) -> String) -> ShellFlow<Values> {
+    fn map_values(
+        &mut self,
+        values: Values,
+        transform: impl Fn(&str) -> String,
+    ) -> ShellFlow<Values> {
         let size = values.bytes();
         // Matching takes up to the square of the length.
         self.charge_steps(size.saturating_mul(size) / 4096)?;

@@ -131,7 +131,8 @@ impl Shell<'_> {
         }
         let result = self.command(body);
         self.state.call_depth -= 1;
-        let outer_variables = self.state.shadowed.split_off(shadowed_start.min(self.state.shadowed.len()));
+        let outer_variables =
+            self.state.shadowed.split_off(shadowed_start.min(self.state.shadowed.len()));
         self.state.restore_variables(outer_variables);
         (self.state.args, self.state.first_local) = (outer_args, first_local);
         self.state.options.error_trap = self.state.options.error_trap.take().or(trap);

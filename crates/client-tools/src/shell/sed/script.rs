@@ -176,7 +176,8 @@ impl<'a> Parser<'a> {
                 let mut list = || unescape(&self.delimited(delimiter, false)?);
                 let (from, to) = (list()?, list()?);
                 let has_equal_lengths = from.chars().count() == to.chars().count();
-                has_equal_lengths.then(|| Action::Translate(from.chars().zip(to.chars()).collect()))?
+                has_equal_lengths
+                    .then(|| Action::Translate(from.chars().zip(to.chars()).collect()))?
             }
             'a' | 'i' | 'c' => Action::Text(letter, self.text()?),
             'q' | 'Q' => {

@@ -34,7 +34,8 @@ impl<'a> Args<'a> {
                 let (name, attached) = long.split_once('=').unzip();
                 let (name, value_marker) = find(name.unwrap_or(long))?;
                 require(!value_marker.is_empty() || attached.is_none())?;
-                let value = attached.or_else(|| if value_marker == "=" { words.next() } else { Some("") });
+                let value =
+                    attached.or_else(|| if value_marker == "=" { words.next() } else { Some("") });
                 args.options.push((name, supported(value)?));
             } else {
                 while !flags.is_empty() {

@@ -62,7 +62,8 @@ pub(super) fn head_or_tail(tool: &mut Tool, words: &[String]) -> ToolResult {
     let (unit, count) = args.last_of(&["n", "c"]).unwrap_or(("n", "10"));
     let number: u64 = supported(count.strip_prefix('-').unwrap_or(count).parse().ok())?;
     let number = usize::try_from(number).unwrap_or(usize::MAX);
-    let prints_titles = args.last_of(&["q", "v"]).map_or(1 < args.files().len(), |(name, _)| name == "v");
+    let prints_titles =
+        args.last_of(&["q", "v"]).map_or(1 < args.files().len(), |(name, _)| name == "v");
     if is_head && tool.state.has_endless_input() {
         require(!count.starts_with('-'))?;
         let bytes = tool.state.input.len();

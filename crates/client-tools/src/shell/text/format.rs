@@ -6,12 +6,15 @@ use crate::shell::budget::MAX_PADDING;
 pub(in crate::shell) fn number_prefix(text: &str) -> Option<(f64, &str)> {
     let bytes = text.as_bytes();
     let after_sign = |at: usize| at + usize::from(matches!(bytes.get(at), Some(b'+' | b'-')));
-    let after_digits = |at: usize| at + bytes[at..].iter().take_while(|it| it.is_ascii_digit()).count();
+    let after_digits =
+        |at: usize| at + bytes[at..].iter().take_while(|it| it.is_ascii_digit()).count();
     let mut end = after_digits(after_sign(0));
     if bytes.get(end) == Some(&b'.') {
         end = after_digits(end + 1);
     }
-    if matches!(bytes.get(end), Some(b'e' | b'E')) && after_sign(end + 1) < after_digits(after_sign(end + 1)) {
+    if matches!(bytes.get(end), Some(b'e' | b'E'))
+        && after_sign(end + 1) < after_digits(after_sign(end + 1))
+    {
         end = after_digits(after_sign(end + 1));
     }
     Some((text[..end].parse().ok()?, &text[end..]))

@@ -29,14 +29,17 @@ pub(super) fn seq(tool: &mut Tool, words: &[String]) -> ToolResult {
     require(increment != 0 && scale < 10)?;
     if (from < to) == (0 < increment) {
         // Each number takes at least a byte.
-        check_bytes(usize::try_from(to.abs_diff(from) / increment.unsigned_abs()).unwrap_or(usize::MAX))?;
+        check_bytes(
+            usize::try_from(to.abs_diff(from) / increment.unsigned_abs()).unwrap_or(usize::MAX),
+        )?;
     }
     let whole_digits = |text: &str| text.split('.').next().map_or(0, |whole| whole.len().max(1));
     let width = if args.has("w") { whole_digits(first).max(whole_digits(last)) } else { 0 };
     let unit = 10_u64.pow(scale as u32);
     let values = std::iter::successors(Some(from), |value| value.checked_add(increment));
     let mut gap = None;
-    for value in values.take_while(|value| if 0 < increment { *value <= to } else { to <= *value }) {
+    for value in values.take_while(|value| if 0 < increment { *value <= to } else { to <= *value })
+    {
         tool.print(gap.replace(args.value("s").unwrap_or("\n")).unwrap_or(""))?;
         if let Some(format) = args.value("f") {
             tool.print(&supported(formatted(format, value as f64 / unit as f64))?)?;

@@ -12,7 +12,8 @@ pub(super) fn tr(tool: &mut Tool, words: &[String]) -> ToolResult {
     let sets = if sets.first().is_some_and(|word| word == "--") { &sets[1..] } else { sets };
     let args = Args::parse(options, "c|C|complement d|delete s|squeeze-repeats t|truncate-set1")?;
     let (deletes, squeezes) = (args.has("d"), args.has("s"));
-    let valid_set_counts = if deletes == squeezes { [2, 2] } else { [1, 1 + usize::from(squeezes)] };
+    let valid_set_counts =
+        if deletes == squeezes { [2, 2] } else { [1, 1 + usize::from(squeezes)] };
     require(valid_set_counts.contains(&sets.len()))?;
     let translates = !deletes && sets.len() == 2;
     if translates && sets[1].contains("[:") {

@@ -213,7 +213,9 @@ impl AclUser {
     /// Whether the user may use a channel. If `is_pattern`, it must equal an allowed pattern,
     /// unless all channels are allowed.
     pub fn may_use_channel(&self, channel: &[u8], is_pattern: bool) -> bool {
-        let allows = |granted: &Bytes| if is_pattern { granted == channel } else { matches(granted, channel) };
+        let allows = |granted: &Bytes| {
+            if is_pattern { granted == channel } else { matches(granted, channel) }
+        };
         self.all_channels || self.channels.iter().any(allows)
     }
 
@@ -265,14 +267,20 @@ impl AclUser {
             return Err(AclError::KeyAfterAll);
         }
         let tilde = rule.iter().position(|&byte| byte == b'~').unwrap_or(rule.len());
-        let permissions = if tilde == 0 { b"RW".to_vec() } else { rule[1..tilde].to_ascii_uppercase() };
+        let permissions =
+            if tilde == 0 { b"RW".to_vec() } else { rule[1..tilde].to_ascii_uppercase() };
         let pattern = rule.get(tilde + 1..).unwrap_or_default();
-        if permissions.is_empty() || permissions.iter().any(|permission| !b"RW".contains(permission)) || has_space(pattern) {
+        if permissions.is_empty()
+            || permissions.iter().any(|permission| !b"RW".contains(permission))
+            || has_space(pattern)
+        {
             return Err(AclError::Syntax);
         }
         let (read, write) = (permissions.contains(&b'R'), permissions.contains(&b'W'));
         match self.keys.iter_mut().find(|existing| existing.pattern == pattern) {
-            Some(existing) => (existing.read, existing.write) = (existing.read || read, existing.write || write),
+            Some(existing) => {
+                (existing.read, existing.write) = (existing.read || read, existing.write || write)
+            }
             None => {
                 self.keys.push(KeyPattern { pattern: Bytes::copy_from_slice(pattern), read, write })
             }

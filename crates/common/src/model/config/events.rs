@@ -68,7 +68,10 @@ impl Events {
     fn of(text: &str) -> Result<Events, ConfigError> {
         let all = text.replace('A', ALL);
         let bit = |letter| {
-            LETTERS.find(letter).map(|bit_index| 1 << bit_index).ok_or(ConfigError::InvalidEventClass)
+            LETTERS
+                .find(letter)
+                .map(|bit_index| 1 << bit_index)
+                .ok_or(ConfigError::InvalidEventClass)
         };
         all.chars().try_fold(0, |bits, letter| Ok(bits | bit(letter)?)).map(Events)
     }

@@ -66,7 +66,8 @@ pub(super) fn entries(archive: &[u8]) -> Option<Vec<ZipEntry<'_>>> {
 /// The number of entries and the offset of the central directory.
 fn directory(archive: &[u8]) -> Option<(usize, usize)> {
     let tail = archive.len().saturating_sub(MAX_END_BYTES);
-    let end = tail + archive[tail..].windows(4).rposition(|signature| signature == b"PK\x05\x06")?;
+    let end =
+        tail + archive[tail..].windows(4).rposition(|signature| signature == b"PK\x05\x06")?;
     let locator = end.checked_sub(20).and_then(|at| archive[at..].strip_prefix(b"PK\x06\x07"));
     let Some(locator) = locator else {
         return number(archive, end + 10, 2).zip(number(archive, end + 16, 4));

@@ -19,7 +19,10 @@ impl ServerName {
     pub fn matches(&self, spec: &Spec, ix: ContainerIx) -> bool {
         let Some(server_container) = spec.container(ix) else { return false };
         let Program::Server(server) = &server_container.program else { return false };
-        let Some(server_namespace) = spec.namespaces.get(usize::from(server_container.namespace.0)) else { return false };
+        let Some(server_namespace) = spec.namespaces.get(usize::from(server_container.namespace.0))
+        else {
+            return false;
+        };
         let (config, host) = (&server.config, &self.host);
         // `docker compose logs` leaves out the project, and the author's project may have another name.
         let is_named = |it: &Container| {
@@ -32,7 +35,10 @@ impl ServerName {
         let has_host = config.announce_ip.as_ref() == Some(host)
             || server_namespace.names.contains(host)
             || server_namespace.addresses.iter().any(|(_, ip)| host.parse() == Ok(*ip))
-            || spec.containers.iter().any(|it| it.namespace == server_container.namespace && is_named(it));
+            || spec
+                .containers
+                .iter()
+                .any(|it| it.namespace == server_container.namespace && is_named(it));
         let is_host_machine = host.is_empty()
             || host.parse().is_ok_and(|ip: Ipv4Addr| {
                 spec.networks.iter().all(|it| it.gateway == ip || !contains(it, ip))

@@ -163,7 +163,10 @@ fn dryrun(node: &Node, call: &Call<'_>) -> CommandResult {
     } else {
         "This user".into()
     };
-    Ok(Reply::bulk(format!("{user_label} has no permissions to {verb} the '{}' {kind}", text(&name))))
+    Ok(Reply::bulk(format!(
+        "{user_label} has no permissions to {verb} the '{}' {kind}",
+        text(&name)
+    )))
 }
 
 fn genpass(node: &mut Node, call: &Call<'_>) -> CommandResult {

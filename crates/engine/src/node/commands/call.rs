@@ -145,7 +145,8 @@ impl Node {
         let user = || self.users.get(&self.clients.get(call.conn)?.user);
         let may_read_all_keys =
             !self.users.are_restricted() || user().is_none_or(AclUser::may_read_all_keys);
-        let mut db = Db::new(&mut self.keyspace, call.now, &mut self.rng, expiry_policy, in_cluster);
+        let mut db =
+            Db::new(&mut self.keyspace, call.now, &mut self.rng, expiry_policy, in_cluster);
         db.counts_lookups = call.command.reads_values();
         db.enabled_events = self.config.notify_keyspace_events;
         db.max_string_len = self.config.max_bulk_len.min(MAX_STRING_LEN);
@@ -171,7 +172,11 @@ impl Node {
     }
 
     /// Accesses the keyspace outside of a command. Resulting writes are collected in `clients.effects`.
-    pub(super) fn with_keyspace<T>(&mut self, now: Time, operation: impl FnOnce(&mut Db<'_>) -> T) -> T {
+    pub(super) fn with_keyspace<T>(
+        &mut self,
+        now: Time,
+        operation: impl FnOnce(&mut Db<'_>) -> T,
+    ) -> T {
         let expiry_policy = self.expired_key_policy(now);
         let in_cluster = self.config.cluster_enabled;
         let mut db = Db::new(&mut self.keyspace, now, &mut self.rng, expiry_policy, in_cluster);

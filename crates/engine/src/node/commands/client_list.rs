@@ -41,10 +41,14 @@ fn list_clients(node: &Node, call: &Call<'_>) -> CommandResult {
         [option, id, ..] if has_filters && is_keyword(option, "id") && int(id).is_err() => {
             return Err(CommandError::Syntax);
         }
-        [option, id, ..] if has_filters && is_keyword(option, "id") && int(id).is_ok_and(|id| id < 1) => {
+        [option, id, ..]
+            if has_filters && is_keyword(option, "id") && int(id).is_ok_and(|id| id < 1) =>
+        {
             return Err(CommandError::text("ERR client-id should be greater than 0"));
         }
-        [option, _, ..] if has_filters && FILTERS.iter().any(|filter| is_keyword(option, filter)) => {
+        [option, _, ..]
+            if has_filters && FILTERS.iter().any(|filter| is_keyword(option, filter)) =>
+        {
             return Err(CommandError::text("ERR CLIENT LIST with this filter is not simulated"));
         }
         [option, ids @ ..] if is_keyword(option, "id") && !ids.is_empty() => {

@@ -124,8 +124,9 @@ pub(in crate::node) fn in_cluster_mode(
     let first_new_line = call.out.log.lines.len();
     let outcome = handler(node, call).into();
     if node.profile.rules().logs_requests {
-        for line in
-            call.out.log.lines[first_new_line..].iter_mut().filter(|line| line.text.contains(" from '')"))
+        for line in call.out.log.lines[first_new_line..]
+            .iter_mut()
+            .filter(|line| line.text.contains(" from '')"))
         {
             line.text =
                 line.text.replace(" from '')", &format!(" from '{}')", node.requester(call.conn)));

@@ -36,7 +36,8 @@ pub(super) const SUBCOMMANDS: &[Command] = &[
 
 /// The rows of a version's commands and subcommands.
 fn all_rows(profile: Profile) -> impl Iterator<Item = &'static Command> {
-    let is_kept = move |row: &&Command| versions::rows(profile).all(|newer_row| newer_row.name != row.name);
+    let is_kept =
+        move |row: &&Command| versions::rows(profile).all(|newer_row| newer_row.name != row.name);
     metadata::all_rows().filter(is_kept).chain(versions::rows(profile))
 }
 

@@ -328,7 +328,8 @@ fn unblock(node: &mut Node, call: &mut Call<'_>) -> Outcome {
         Err(parse_error) => return parse_error.into(),
     };
     let is_target = |client: &Client| client.id as i64 == id && client.may_be_unblocked();
-    let Some(conn) = node.clients.iter().find(|(_, client)| is_target(client)).map(|(conn, _)| conn)
+    let Some(conn) =
+        node.clients.iter().find(|(_, client)| is_target(client)).map(|(conn, _)| conn)
     else {
         return Reply::Int(0).into();
     };

@@ -116,7 +116,9 @@ fn histogram(node: &mut Node, call: &mut Call<'_>) -> Outcome {
                     .is_some_and(|rest| rest.is_empty() || rest.starts_with('|'))
             };
             names
-                .flat_map(|name| timed().filter(move |(command_name, _)| selects(&name, command_name)).map(row))
+                .flat_map(|name| {
+                    timed().filter(move |(command_name, _)| selects(&name, command_name)).map(row)
+                })
                 .collect()
         }
     };

@@ -60,7 +60,8 @@ impl Filter {
     }
 
     fn matches(&self, candidate: &Candidate, me: ConnId) -> bool {
-        let is_unset_or_equal = |wanted: &Option<String>, actual: &str| wanted.as_ref().is_none_or(|w| w == actual);
+        let is_unset_or_equal =
+            |wanted: &Option<String>, actual: &str| wanted.as_ref().is_none_or(|w| w == actual);
         is_unset_or_equal(&self.address, &candidate.address)
             && is_unset_or_equal(&self.local, &candidate.local)
             && self.id.is_none_or(|id| candidate.id == Some(id))

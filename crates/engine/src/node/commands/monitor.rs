@@ -75,7 +75,8 @@ impl Node {
         argv: &Argv,
         out: &mut Outbox,
     ) {
-        let (Some(source), Ok(command)) = (self.clients.peer(conn), look_up(self.profile, argv)) else {
+        let (Some(source), Ok(command)) = (self.clients.peer(conn), look_up(self.profile, argv))
+        else {
             return;
         };
         if !self.clients.monitors.is_empty() {
@@ -129,7 +130,8 @@ fn whole_line(clients: &Clients, call: &Call<'_>) -> Option<Reply> {
 
 /// Formats a line such as `1700000000.000000 [0 127.0.0.1:50000] "get" "key"`.
 fn line(now: Time, source: &str, command: &Command, argv: &Argv) -> Reply {
-    let mut text = format!("{}.{:06} [0 {source}]", now.0 / 1_000_000, now.0 % 1_000_000).into_bytes();
+    let mut text =
+        format!("{}.{:06} [0 {source}]", now.0 / 1_000_000, now.0 % 1_000_000).into_bytes();
     let redacted = secret_indices(command, argv);
     for (index, word) in argv.iter().enumerate() {
         text.push(b' ');

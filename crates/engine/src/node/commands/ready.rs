@@ -35,7 +35,9 @@ impl Node {
         for (queued_seq, conn) in self.clients.waiting_for(key) {
             let blocked = self.clients.get(conn).and_then(|client| client.blocked.clone());
             match blocked {
-                Some(Blocked::Keys { operation, keys, seq: current_seq, .. }) if current_seq == queued_seq => {
+                Some(Blocked::Keys { operation, keys, seq: current_seq, .. })
+                    if current_seq == queued_seq =>
+                {
                     self.serve_one(now, conn, (operation, &keys), (key, value_type), out);
                 }
                 // Serving an earlier client has already ended this wait.

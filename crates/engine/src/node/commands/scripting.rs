@@ -104,7 +104,8 @@ pub(super) fn not_busy(_: &mut Node, _: &mut Call<'_>) -> Outcome {
 }
 
 fn exists(node: &mut Node, call: &mut Call<'_>) -> Outcome {
-    let cached_reply = |digest: &Bytes| Reply::Int(node.scripts.0.contains_key(&lower(digest)).into());
+    let cached_reply =
+        |digest: &Bytes| Reply::Int(node.scripts.0.contains_key(&lower(digest)).into());
     Reply::Array(call.argv[2..].iter().map(cached_reply).collect()).into()
 }
 

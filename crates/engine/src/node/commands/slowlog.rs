@@ -116,7 +116,8 @@ fn logged_args(call: &Call<'_>) -> Vec<Bytes> {
             [&word[..MAX_WORD_LEN], more.as_bytes()].concat().into()
         }
     };
-    let mut words: Vec<Bytes> = call.argv.iter().take(MAX_WORDS).enumerate().map(logged_arg).collect();
+    let mut words: Vec<Bytes> =
+        call.argv.iter().take(MAX_WORDS).enumerate().map(logged_arg).collect();
     if MAX_WORDS < call.argv.len()
         && let Some(last) = words.last_mut()
     {

@@ -157,7 +157,8 @@ fn tracking(node: &mut Node, call: &mut Call<'_>) -> Outcome {
 
 fn turn_on(node: &mut Node, call: &mut Call<'_>, options: Options) -> Outcome {
     let client = node.clients.get(call.conn);
-    let current_mode = client.and_then(|client| client.tracking.as_ref()).map(|tracking| tracking.mode);
+    let current_mode =
+        client.and_then(|client| client.tracking.as_ref()).map(|tracking| tracking.mode);
     if let Err(error) = options.check(current_mode) {
         return error.into();
     }

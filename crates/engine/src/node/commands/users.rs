@@ -114,7 +114,8 @@ impl Users {
         let Some(metadata) = self.metadata.as_deref().filter(|_| !user.is_unrestricted()) else {
             return Ok(());
         };
-        if !command.flags.has(CommandFlags::NO_AUTH) && !may_run(metadata, user, command, words.get(1))
+        if !command.flags.has(CommandFlags::NO_AUTH)
+            && !may_run(metadata, user, command, words.get(1))
         {
             return Err(Denial::Command);
         }
@@ -222,7 +223,8 @@ fn first_argument<'a>(subject: &'a str, command: &Command) -> Option<&'a str> {
 fn is_covered(metadata: &MetadataTable, command: &Command, category: &str) -> bool {
     let container = || find(command.container().as_bytes());
     metadata.of(command).is_in(category)
-        || command.name.contains('|') && container().is_some_and(|it| metadata.of(it).is_in(category))
+        || command.name.contains('|')
+            && container().is_some_and(|it| metadata.of(it).is_in(category))
 }
 
 /// The categories in which most commands differ from the user's `@all`, the best fit first.

@@ -111,7 +111,8 @@ impl Node {
         timeout_ms: u64,
         wait: Wait,
     ) -> Outcome {
-        let until = (timeout_ms != 0).then(|| call.now + Millis(timeout_ms.min(u64::from(u32::MAX))));
+        let until =
+            (timeout_ms != 0).then(|| call.now + Millis(timeout_ms.min(u64::from(u32::MAX))));
         self.clients.block(call.conn, Blocked::Replicas { wanted: i64::MAX, offset, until });
         self.waits.pending.insert(call.conn, (offset, wait));
         self.replication.want_acks();

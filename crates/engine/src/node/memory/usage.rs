@@ -117,7 +117,8 @@ impl Usage {
             EvictionOrder::Lru | EvictionOrder::Lfu => {}
         }
         let by_key = &self.by_key;
-        self.pool.retain(|key| by_key.get(key).is_some_and(|usage| usage.indices[list_ix].is_some()));
+        self.pool
+            .retain(|key| by_key.get(key).is_some_and(|usage| usage.indices[list_ix].is_some()));
         // Redis samples neighbours in its hash table, so it sees every key of a small one.
         let samples_all = list.len() <= settings.samples;
         for key in list.iter().take(settings.samples) {

@@ -48,7 +48,8 @@ fn migration(node: &mut Node, call: &mut Call<'_>) -> CommandResult {
         [word, id] if is_keyword(word, "id") => Some(text(id)),
         _ => return refuse("ERR unknown argument"),
     };
-    let is_wanted = |job: &MigrationJob| wanted_id.as_ref().is_none_or(|id| job.id.to_string() == *id);
+    let is_wanted =
+        |job: &MigrationJob| wanted_id.as_ref().is_none_or(|id| job.id.to_string() == *id);
     match lower(&call.argv[2]).as_str() {
         "status" => Ok(Reply::Array(
             node.slot_migrations().iter().filter(|job| is_wanted(job)).map(task_status).collect(),

@@ -93,7 +93,8 @@ impl World {
 
     /// Whether a network rule refuses the host's connections to the server at an address.
     pub fn rejects_host(&self, at: SocketAddrV4) -> bool {
-        let rule_effect = |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
+        let rule_effect =
+            |ix| self.network.verdict(Place::Host, Place::Container(ix), Port::Client);
         matches!(
             self.listener_for_host(at).map(rule_effect),
             Some(RuleEffect::Reject | RuleEffect::Reset)
@@ -164,7 +165,9 @@ impl World {
             return 0;
         }
         let external = self.external_at(to);
-        usize::from(external.is_some_and(|external| std::mem::take(&mut external.has_partial_reply)))
+        usize::from(
+            external.is_some_and(|external| std::mem::take(&mut external.has_partial_reply)),
+        )
     }
 
     fn external_at(&mut self, to: ConnId) -> Option<&mut ExternalClient> {

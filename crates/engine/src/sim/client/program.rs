@@ -385,7 +385,12 @@ impl World {
         self.resume_program(client, answer, trace);
     }
 
-    pub(in crate::sim) fn wake_program(&mut self, client: ClientId, wake_seq: u32, log: &mut dyn Log) {
+    pub(in crate::sim) fn wake_program(
+        &mut self,
+        client: ClientId,
+        wake_seq: u32,
+        log: &mut dyn Log,
+    ) {
         self.wake_script(client, wake_seq, log);
         let trace = &mut Trace::of(Some(Cause::Tick), log);
         if self.application_mut(client).is_some() {

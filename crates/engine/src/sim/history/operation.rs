@@ -204,7 +204,11 @@ impl Operation {
     /// The keys that the command names or, if it names none, the keys that it changed.
     pub fn keys(&self) -> Vec<Bytes> {
         let command_keys = keys_of(&self.command);
-        if command_keys.is_empty() { self.applied().flat_map(Applied::keys).collect() } else { command_keys }
+        if command_keys.is_empty() {
+            self.applied().flat_map(Applied::keys).collect()
+        } else {
+            command_keys
+        }
     }
     /// The slot of its first key.
     pub fn slot(&self) -> Option<Slot> {

@@ -197,7 +197,8 @@ impl World {
         commands: Vec<Argv>,
     ) -> bool {
         // Most commands are propagated as they came, and share their memory with the request.
-        let rewritten_bytes = if commands.len() == 1 { 0 } else { commands.iter().map(heap_bytes).sum() };
+        let rewritten_bytes =
+            if commands.len() == 1 { 0 } else { commands.iter().map(heap_bytes).sum() };
         let bytes = commands.capacity() * size_of::<Argv>() + rewritten_bytes;
         let operation = self.history.operations.get_mut(attempt.operation.0, bytes);
         let Some(operation) = operation.filter(|it| it.access != Access::Read) else {

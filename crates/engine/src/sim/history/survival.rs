@@ -171,7 +171,8 @@ impl World {
         let mut index = self.take_index();
         for range in slots.ranges() {
             for key in index.keys_in(range) {
-                let surviving = index.writes_mut(&key).into_iter().flatten().filter(|it| !it.is_lost);
+                let surviving =
+                    index.writes_mut(&key).into_iter().flatten().filter(|it| !it.is_lost);
                 surviving.for_each(|write| write.copy = Some(id));
             }
         }
@@ -248,7 +249,9 @@ impl World {
         let mut changed = take(&mut self.tracker.migrating).ranges();
         for &(first, last, owner) in owners.iter().filter(|(.., owner)| owner.is_some()) {
             let old_owners = overlaps(&self.tracker.owners, (first, last));
-            changed.extend(old_owners.filter(|it| it.2 != owner).map(|(first, last, _)| (first, last)));
+            changed.extend(
+                old_owners.filter(|it| it.2 != owner).map(|(first, last, _)| (first, last)),
+            );
         }
         self.tracker.owners = Arc::new(owners);
         changed
@@ -301,7 +304,8 @@ impl World {
         };
         let Some(owner_node) = self.node(owner) else { return };
         let dataset = owner_node.keyspace();
-        let first_ix = new_write.and_then(|new_write| writes.iter().rposition(|write| write.attempt == new_write));
+        let first_ix = new_write
+            .and_then(|new_write| writes.iter().rposition(|write| write.attempt == new_write));
         let (mut equal_datasets, mut changed) = (None, Vec::new());
         let (mut is_migrating, mut is_undecided) = (false, false);
         for mut write in writes.split_off(first_ix.unwrap_or(0)) {
@@ -315,7 +319,8 @@ impl World {
                 self.find_elsewhere(&write, slot, owner_node)
             };
             let mut has_equal_value = || {
-                let equal_datasets = equal_datasets.get_or_insert_with(|| self.datasets_with_value(dataset, key));
+                let equal_datasets =
+                    equal_datasets.get_or_insert_with(|| self.datasets_with_value(dataset, key));
                 equal_datasets.iter().any(|other| write.is_in(other))
             };
             match location {

@@ -12,6 +12,7 @@ use crate::sim::event_queue::Event;
 use crate::sim::ids::{ClientId, EntryId};
 use crate::sim::{AwaitedInput, World};
 use slotlab_client_tools::cli::{KnownError, Note, Output, OutputPart, OutputStream};
+use slotlab_client_tools::shell::TerminalLine;
 use slotlab_client_tools::shell::{
     Pause, ScriptRun, ShellSession, Syscall, SyscallResult, program,
 };
@@ -65,8 +66,11 @@ impl ScriptJob {
 
     /// What the script itself waits for on a terminal.
     pub(in crate::sim) fn awaited_input(&self) -> Option<AwaitedInput> {
-        let is_command = self.run.call().continues_command;
-        self.prompt().map(|_| if is_command { AwaitedInput::Command } else { AwaitedInput::Answer })
+        self.prompt().map(|_| match self.run.call().reads {
+            TerminalLine::Answer => AwaitedInput::Answer,
+            TerminalLine::Command => AwaitedInput::ShellCommand,
+            TerminalLine::Continuation => AwaitedInput::Command,
+        })
     }
 
     /// The prompt, if the script itself is waiting for a line of input.
@@ -347,7 +351,12 @@ impl World {
         self.event_queue.add(at, Event::WakeProgram { client, wake_seq });
     }
 
-    pub(in crate::sim) fn wake_script(&mut self, client: ClientId, wake_seq: u32, log: &mut dyn Log) {
+    pub(in crate::sim) fn wake_script(
+        &mut self,
+        client: ClientId,
+        wake_seq: u32,
+        log: &mut dyn Log,
+    ) {
         let now = self.now;
         let Some(job) = self.job_mut(client).filter(|job| job.wake_seq == wake_seq) else { return };
         if job.deadline().is_some_and(|at| at <= now) {

@@ -84,8 +84,10 @@ impl World {
             "kill" => candidate.has_pid(target),
             _ => has_in_order(if whole_title { &candidate.title } else { "redis-server" }, target),
         };
-        let found: Vec<&ServerProcess> =
-            all.iter().filter(|candidate| targets.iter().any(|target| matches(candidate, target))).collect();
+        let found: Vec<&ServerProcess> = all
+            .iter()
+            .filter(|candidate| targets.iter().any(|target| matches(candidate, target)))
+            .collect();
         // Not simulated: a real machine has other processes that could match, and a container's PID 1 ignores most
         // signals.
         let is_ignored = |it: &&ServerProcess| {
@@ -111,9 +113,9 @@ impl World {
             // A process that is already in that state ignores the signal.
             _ = self.apply_for_script(&action, log);
         }
-        let missing = targets
-            .iter()
-            .filter(|target| name == "kill" && !found.iter().any(|candidate| matches(candidate, target)));
+        let missing = targets.iter().filter(|target| {
+            name == "kill" && !found.iter().any(|candidate| matches(candidate, target))
+        });
         let err: String =
             missing.map(|pid| format!("bash: kill: ({pid}) - No such process\n")).collect();
         Ok(Outcome::Ended(SyscallResult::Ended {
@@ -144,17 +146,22 @@ fn has_in_order(title: &str, pattern: &str) -> bool {
 
 /// The output of `ps` with these options.
 fn table(processes: &[ServerProcess], options: &str) -> Result<Outcome, Failure> {
-    let (heading, row): (&str, fn(&ServerProcess) -> String) = match options.trim_start_matches('-') {
-        "aux" | "auxww" => {
-            ("USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND", |process| {
+    let (heading, row): (&str, fn(&ServerProcess) -> String) = match options.trim_start_matches('-')
+    {
+        "aux" | "auxww" => (
+            "USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND",
+            |process| {
                 format!(
                     "redis    {:7}  0.0  0.0      0     0 ?        Ssl  00:00   0:00 {}",
                     process.pid, process.title
                 )
-            })
-        }
+            },
+        ),
         "ef" | "eaf" => ("UID          PID    PPID  C STIME TTY          TIME CMD", |process| {
-            format!("redis    {:7}       0  0 00:00 ?        00:00:00 {}", process.pid, process.title)
+            format!(
+                "redis    {:7}       0  0 00:00 ?        00:00:00 {}",
+                process.pid, process.title
+            )
         }),
         "" | "e" | "A" | "ax" => ("    PID TTY          TIME CMD", |process| {
             format!("{:7} ?        00:00:00 {}", process.pid, process.title)

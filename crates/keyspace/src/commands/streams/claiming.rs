@@ -97,7 +97,8 @@ pub(super) fn xautoclaim(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
     }
     let max_scanned = usize::try_from(count.saturating_mul(ATTEMPTS)).unwrap_or(usize::MAX);
     let pending = group.pending().range(from..).map(|(&id, _)| id);
-    let mut candidates = pending.take(max_scanned.saturating_add(1)).collect::<Vec<_>>().into_iter();
+    let mut candidates =
+        pending.take(max_scanned.saturating_add(1)).collect::<Vec<_>>().into_iter();
     let mut claiming = Claiming::new(argv, now_ms, claim);
     let (mut replies, mut deleted) = (Vec::new(), Vec::new());
     for _ in 0..max_scanned {
@@ -123,7 +124,8 @@ const ATTEMPTS: i64 = 10;
 const COUNT_LIMIT: i64 = 1 << 43;
 
 fn min_idle(word: &[u8], command_name: &str) -> Result<i64, CommandError> {
-    let invalid = |_| CommandError::text(format!("ERR Invalid min-idle-time argument for {command_name}"));
+    let invalid =
+        |_| CommandError::text(format!("ERR Invalid min-idle-time argument for {command_name}"));
     Ok(int(word).map_err(invalid)?.max(0))
 }
 

@@ -110,7 +110,8 @@ fn brief(stream: &Stream) -> Reply {
 
 fn full(stream: &Stream, max_count: usize) -> Reply {
     let entries = stream.range(StreamId::MIN, StreamId::MAX).take(max_count).map(entry_reply);
-    let groups = stream.groups().iter().map(|(name, group)| full_group(stream, name, group, max_count));
+    let groups =
+        stream.groups().iter().map(|(name, group)| full_group(stream, name, group, max_count));
     let mut fields = numbers(stream);
     fields.extend([
         field("entries", Reply::Array(entries.collect())),
@@ -135,7 +136,10 @@ fn full_group(stream: &Stream, name: &Bytes, group: &ConsumerGroup, max_count: u
         field("entries-read", number_or_nil(group.entries_read)),
         field("lag", number_or_nil(stream.metadata.lag(group))),
         field("pel-count", count(group.pending().len())),
-        field("pending", Reply::Array(group.pending().iter().take(max_count).map(pending).collect())),
+        field(
+            "pending",
+            Reply::Array(group.pending().iter().take(max_count).map(pending).collect()),
+        ),
         field("consumers", Reply::Array(consumers.collect())),
     ])
 }

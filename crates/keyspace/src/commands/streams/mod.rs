@@ -98,7 +98,9 @@ fn bound(word: &[u8], missing_seq: u64) -> Result<StreamId, CommandError> {
 fn start(word: &[u8]) -> Result<StreamId, CommandError> {
     let out_of_range = || CommandError::text("ERR invalid start ID for the interval");
     match word {
-        [b'(', exclusive @ ..] if !exclusive.is_empty() => id(exclusive)?.next().ok_or_else(out_of_range),
+        [b'(', exclusive @ ..] if !exclusive.is_empty() => {
+            id(exclusive)?.next().ok_or_else(out_of_range)
+        }
         _ => bound(word, 0),
     }
 }
@@ -107,9 +109,10 @@ fn start(word: &[u8]) -> Result<StreamId, CommandError> {
 fn end(word: &[u8]) -> Result<StreamId, CommandError> {
     let out_of_range = || CommandError::text("ERR invalid end ID for the interval");
     match word {
-        [b'(', exclusive @ ..] if !exclusive.is_empty() => {
-            StreamId::parse(exclusive, u64::MAX).ok_or_else(invalid_id)?.previous().ok_or_else(out_of_range)
-        }
+        [b'(', exclusive @ ..] if !exclusive.is_empty() => StreamId::parse(exclusive, u64::MAX)
+            .ok_or_else(invalid_id)?
+            .previous()
+            .ok_or_else(out_of_range),
         _ => bound(word, u64::MAX),
     }
 }

@@ -123,11 +123,16 @@ impl StreamOptions {
                 "ERR syntax error, MAXLEN and MINID options at the same time are not compatible",
             ));
         }
-        let operator =
-            words.get(at + 1).filter(|operator| at + 2 < words.len() && (*operator == "~" || *operator == "="));
+        let operator = words
+            .get(at + 1)
+            .filter(|operator| at + 2 < words.len() && (*operator == "~" || *operator == "="));
         let threshold_at = if operator.is_some() { at + 2 } else { at + 1 };
         let is_approximate = operator.is_some_and(|operator| operator == "~");
-        self.trim = Some(Trim { strategy: parse_strategy(&words[threshold_at])?, is_approximate, limit: 0 });
+        self.trim = Some(Trim {
+            strategy: parse_strategy(&words[threshold_at])?,
+            is_approximate,
+            limit: 0,
+        });
         self.trim_at = threshold_at;
         Ok(Some(threshold_at + 1))
     }

@@ -101,7 +101,10 @@ impl GroupReader {
         self.visit(db, key, |stream, group, _| {
             let from = after.next().unwrap_or(StreamId::MIN);
             let consumer = group.consumers().get(&self.name);
-            let ids = consumer.into_iter().flat_map(|consumer| consumer.pending.range(from..)).take(count);
+            let ids = consumer
+                .into_iter()
+                .flat_map(|consumer| consumer.pending.range(from..))
+                .take(count);
             let ids: Vec<StreamId> = ids.copied().collect();
             let mut rows = Vec::new();
             for id in ids {

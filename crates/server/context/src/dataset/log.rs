@@ -33,7 +33,10 @@ pub fn log_rdb_header(
     } else if format.writer.rules().shared_rdb_version.is_none() {
         log.write(Notice, format!("Loading RDB produced by version {version}"));
     }
-    log.write(Notice, format!("RDB age {} seconds", now.unix_s().saturating_sub(created_at.unix_s())));
+    log.write(
+        Notice,
+        format!("RDB age {} seconds", now.unix_s().saturating_sub(created_at.unix_s())),
+    );
     let hundredths = (used_memory * 100 + (1 << 19)) >> 20;
     let (whole, rest) = (hundredths / 100, hundredths % 100);
     log.write(Notice, format!("RDB memory usage when created {whole}.{rest:02} Mb"));

@@ -49,7 +49,8 @@ pub(super) fn section(classroom: &ClassroomView, lang: Lang, dispatch: &Callback
 
 fn table(classroom: &ClassroomView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let header_cell = |(nth, (title, sorted)): (usize, &(String, Option<bool>))| {
-        let order = sorted.map(|is_descending| if is_descending { "descending" } else { "ascending" });
+        let order =
+            sorted.map(|is_descending| if is_descending { "descending" } else { "ascending" });
         html! {
             <th scope="col" aria-sort={order}><button onclick={send(dispatch, ClassroomMessage::Sort(nth))}>
                 { title }if let Some(is_descending) = sorted { <IconView icon={if *is_descending { Icon::Up } else { Icon::Down }} /> }
@@ -110,7 +111,8 @@ fn row_view(
 
 /// A bar chart of the predictions. The choice that happened is solid, the others are hatched, and each shows its count.
 fn bars(predictions: &PredictionBars, lang: Lang) -> Html {
-    let max_count = predictions.choices.iter().map(|(_, count, _)| *count).max().unwrap_or(0).max(1);
+    let max_count =
+        predictions.choices.iter().map(|(_, count, _)| *count).max().unwrap_or(0).max(1);
     html! {
         <div class="bars">
             <b>{ &predictions.question }</b>

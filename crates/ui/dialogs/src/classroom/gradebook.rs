@@ -78,7 +78,8 @@ pub(super) fn problems(lines: &[String], lang: Lang, dispatch: &Callback<Message
 pub(super) fn settings(book: &GradebookView, lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let on_typed = |to_message: fn(String) -> GradebookMessage| {
-        dispatch.reform(move |event: InputEvent| gradebook_message(to_message(input::value(&event))))
+        dispatch
+            .reform(move |event: InputEvent| gradebook_message(to_message(input::value(&event))))
     };
     html! {
         <details class="desk-more">

@@ -22,7 +22,8 @@ pub(super) fn editable(board: &Board, gestures: &Gestures, lang: Lang) -> Html {
     }
     let held_node = gestures.held().and_then(|item| board.node(item));
     let host = |(index, host): (usize, &BoardHost)| {
-        let (target, id) = (Target::Host(index), held_node.map_or("board-add-to", |_| "board-move-to"));
+        let (target, id) =
+            (Target::Host(index), held_node.map_or("board-add-to", |_| "board-move-to"));
         html! {
             <div key={index} class={host_class(host)} data-host={index.to_string()} onclick={gestures.on(move |it, _| it.drop_on(target))}>
                 { heading(host) }

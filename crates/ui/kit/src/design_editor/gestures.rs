@@ -178,7 +178,8 @@ impl Gestures {
         };
         let targets: Vec<Element> =
             (0..targets.length()).filter_map(|it| targets.item(it)?.dyn_into().ok()).collect();
-        let current = targets.iter().position(|it| it.matches(":focus").unwrap_or(false)).unwrap_or(0);
+        let current =
+            targets.iter().position(|it| it.matches(":focus").unwrap_or(false)).unwrap_or(0);
         let Some(next) = (current as i32 + step).checked_rem_euclid(targets.len() as i32) else {
             return;
         };

@@ -33,7 +33,9 @@ pub fn copy(field: &HtmlInputElement, on_done: Callback<bool>) {
 
 /// Tries the Clipboard API, then the older command, and reports whether either worked.
 fn write(text: String, on_done: Callback<bool>) {
-    let Some(writing) = write_to_clipboard(&text) else { return on_done.emit(copy_by_command(text)) };
+    let Some(writing) = write_to_clipboard(&text) else {
+        return on_done.emit(copy_by_command(text));
+    };
     spawn_local(async move {
         on_done.emit(JsFuture::from(writing).await.is_ok() || copy_by_command(text));
     });

@@ -58,7 +58,8 @@ fn on_key(event: &KeyboardEvent, dispatch: &Callback<Message>) {
     let is_modified = event.shift_key() || event.ctrl_key() || event.alt_key() || event.meta_key();
     let is_for_control = event.key().starts_with("Arrow")
         && (browser::focus_matches("textarea, .menu *") || moves_caret(event) == Some(true));
-    if is_modified || is_for_control || event.is_composing() || find("[aria-modal=true]").is_some() {
+    if is_modified || is_for_control || event.is_composing() || find("[aria-modal=true]").is_some()
+    {
         return;
     }
     event.prevent_default();

@@ -45,8 +45,11 @@ pub(super) fn hops(client: &ClientDrawing) -> Html {
 fn hop_animation(animation: &HopAnimation, index: usize, (from, to): (Point, Point)) -> Html {
     let (length, degrees) =
         (from.distance(to).max(1.0), (to.y - from.y).atan2(to.x - from.x).to_degrees());
-    let class =
-        classes!("hop-travel", animation.is_slow.then_some("slow"), animation.is_fast.then_some("fast"));
+    let class = classes!(
+        "hop-travel",
+        animation.is_slow.then_some("slow"),
+        animation.is_fast.then_some("fast")
+    );
     html! {
         <g key={format!("{:?} {index}", animation.id)} transform={format!("{} rotate({degrees:.1}) scale({length:.1})", from.translate())}>
             <g {class}>

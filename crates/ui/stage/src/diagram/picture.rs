@@ -184,11 +184,12 @@ fn use_drag(svg: &NodeRef, diagram: &Diagram, dispatch: &Callback<Message>) -> D
     let (state, point_of) = (drag.clone(), point.clone());
     let on_move = Callback::from(move |event: PointerEvent| {
         let Some(drag) = *state else { return };
-        let to =
-            Some(point_of(&event)).filter(|to| drag.to.is_some() || MIN_DRAG < to.distance(drag.from));
+        let to = Some(point_of(&event))
+            .filter(|to| drag.to.is_some() || MIN_DRAG < to.distance(drag.from));
         state.set(Some(Drag { to, ..drag }));
     });
-    let (state, dragged_flag, zones) = (drag.clone(), has_dragged.clone(), diagram.drop_zones.clone());
+    let (state, dragged_flag, zones) =
+        (drag.clone(), has_dragged.clone(), diagram.drop_zones.clone());
     let end = filter_messages(dispatch, move |event: Option<PointerEvent>| {
         let drag = *state;
         state.set(None);

@@ -55,7 +55,8 @@ fn merged(frames: &[Frame]) -> Vec<AnimatedElement> {
             let match_offset = elements[from..].iter().position(|element| element.item == *item);
             let at = match_offset.map_or(from, |offset| from + offset);
             if match_offset.is_none() {
-                elements.insert(at, AnimatedElement { item: item.clone(), frames: BTreeSet::new() });
+                elements
+                    .insert(at, AnimatedElement { item: item.clone(), frames: BTreeSet::new() });
             }
             elements[at].frames.insert(nth);
             from = at + 1;

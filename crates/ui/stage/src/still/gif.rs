@@ -56,9 +56,15 @@ impl Gif {
     }
 
     fn palette_index(&mut self, colour: Rgb) -> u8 {
-        let distance =
-            |entry_colour: &Rgb| (0..3).map(|c| u32::from(entry_colour[c].abs_diff(colour[c])).pow(2)).sum::<u32>();
-        let nearest = || self.palette.iter().zip(0..TRANSPARENT).min_by_key(|(entry_colour, _)| distance(entry_colour));
+        let distance = |entry_colour: &Rgb| {
+            (0..3).map(|c| u32::from(entry_colour[c].abs_diff(colour[c])).pow(2)).sum::<u32>()
+        };
+        let nearest = || {
+            self.palette
+                .iter()
+                .zip(0..TRANSPARENT)
+                .min_by_key(|(entry_colour, _)| distance(entry_colour))
+        };
         *self.nearest.entry(colour).or_insert_with(|| nearest().map_or(0, |(_, index)| index))
     }
 }
@@ -75,7 +81,8 @@ fn palette(rules: &str) -> Vec<Rgb> {
     let steps = usize::from(TRANSPARENT) / colours.len().max(1);
     let blend = |colour: Rgb, step: usize| {
         [0, 1, 2].map(|c| {
-            ((usize::from(colour[c]) * step + usize::from(background[c]) * (steps - step)) / steps) as u8
+            ((usize::from(colour[c]) * step + usize::from(background[c]) * (steps - step)) / steps)
+                as u8
         })
     };
     colours.iter().flat_map(|colour| (1..=steps).map(|step| blend(*colour, step))).collect()

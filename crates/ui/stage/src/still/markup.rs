@@ -69,7 +69,8 @@ fn element(rest: &mut &str) -> Option<MarkupNode> {
         *rest = rest.split_once('>').map_or("", |(_, after)| after);
     }
     let item = MarkupNode::Element { name: name.to_owned(), attributes, children };
-    let is_invisible = name == "title" || item.classes().any(|class| INVISIBLE_CLASSES.contains(&class));
+    let is_invisible =
+        name == "title" || item.classes().any(|class| INVISIBLE_CLASSES.contains(&class));
     (!is_invisible).then_some(item)
 }
 

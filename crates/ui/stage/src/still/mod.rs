@@ -151,7 +151,8 @@ impl RenderedFrames {
     }
 
     fn draw(&self, frames: &[Frame]) -> String {
-        let ((markup, keyframes), rules, (width, height)) = (animate(frames), self.rules(frames), SIZE);
+        let ((markup, keyframes), rules, (width, height)) =
+            (animate(frames), self.rules(frames), SIZE);
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\">\n\
              <style>\n{rules}.ghost,.trail{{opacity:.4;animation:none}}\n{keyframes}</style>\n\
@@ -178,7 +179,8 @@ fn line(text: &str, y: f64, class: &str) -> String {
 fn wrap_text(text: &str) -> Vec<String> {
     /// The number of narrow characters that fit in a line of 13-pixel text.
     const MAX_COLUMNS: usize = 98;
-    let columns = |text: &str| text.chars().map(|c| if c < '\u{1100}' { 1 } else { 2 }).sum::<usize>();
+    let columns =
+        |text: &str| text.chars().map(|c| if c < '\u{1100}' { 1 } else { 2 }).sum::<usize>();
     let mut lines = vec![String::new()];
     for word in text.split(' ') {
         let last = lines.last_mut().expect("there is one from the beginning");

@@ -27,7 +27,10 @@ pub(super) fn browser_rules(classes: &BTreeSet<&str>, theme: Option<Theme>) -> S
     }
     out += "\n.paper{fill:var(--stage)}*{animation:none!important}\n";
     for (selectors, body) in [TOKENS, STAGE].into_iter().chain(DIAGRAMS).flat_map(blocks) {
-        if without_arguments(&selectors).split(',').any(|alternative| applies(alternative.trim(), classes)) {
+        if without_arguments(&selectors)
+            .split(',')
+            .any(|alternative| applies(alternative.trim(), classes))
+        {
             out.extend([&selectors, "{", body.trim(), "}\n"]);
         }
     }
@@ -71,8 +74,9 @@ pub(super) fn rules(classes: &BTreeSet<&str>, theme: Theme) -> String {
 /// Replaces CSS variables with the values that `tokens.css` defines under `selector`.
 fn resolve_variables(rules: &str, selector: &str) -> String {
     let blocks = blocks(TOKENS).into_iter().filter(|(selectors, _)| selectors.ends_with(selector));
-    let tokens =
-        blocks.flat_map(|(_, body)| body.split(';')).filter_map(|declaration| declaration.rsplit_once(':'));
+    let tokens = blocks
+        .flat_map(|(_, body)| body.split(';'))
+        .filter_map(|declaration| declaration.rsplit_once(':'));
     tokens.fold(rules.to_owned(), |rules, (name, value)| {
         let name = name.split_whitespace().last().unwrap_or_default();
         rules.replace(&format!("var({name})"), value.trim())
@@ -102,7 +106,8 @@ fn blocks(sheet: &str) -> Vec<(String, &str)> {
 /// Whether all of a selector's classes are in `classes`. False if it contains `:`, `[` or `*`.
 fn applies(selector: &str, classes: &BTreeSet<&str>) -> bool {
     let ends_name = |letter: char| !letter.is_alphanumeric() && letter != '-';
-    let is_used = |part: &str| part.split(ends_name).next().is_some_and(|class| classes.contains(class));
+    let is_used =
+        |part: &str| part.split(ends_name).next().is_some_and(|class| classes.contains(class));
     !selector.contains([':', '[', '*']) && selector.split('.').skip(1).all(is_used)
 }
 

@@ -35,10 +35,11 @@ impl Pens {
 
     /// Draws a path in the style of an element with these classes, with its opacity multiplied by `opacity_factor`.
     pub(super) fn draw(&mut self, classes: PenClasses, path: &Path2d, opacity_factor: f64) {
-        let nth = self.cache.iter().position(|(cached, _)| *cached == classes).unwrap_or_else(|| {
-            self.cache.push((classes, computed_pen(classes)));
-            self.cache.len() - 1
-        });
+        let nth =
+            self.cache.iter().position(|(cached, _)| *cached == classes).unwrap_or_else(|| {
+                self.cache.push((classes, computed_pen(classes)));
+                self.cache.len() - 1
+            });
         let Some(pen) = &self.cache[nth].1 else { return };
         let context = &self.context;
         if self.current.replace(nth) != Some(nth) {

@@ -29,7 +29,8 @@ pub(super) fn score(view: &ScoreView, lang: Lang) -> Html {
 
 fn meter(view: &ScoreView) -> Html {
     let value = view.value.unwrap_or(0);
-    let scale_max = view.budget.unwrap_or(view.par.saturating_add(view.par / 2 + 2)).max(value).max(1);
+    let scale_max =
+        view.budget.unwrap_or(view.par.saturating_add(view.par / 2 + 2)).max(value).max(1);
     let x = |amount: f64| format!("{:.1}%", 100.0 * amount / scale_max as f64);
     let dot = |nth: u64| html! { <circle class={(nth < value).then_some("used")} cx={x(nth as f64 + 0.5)} cy="11" r="6" /> };
     let width = if scale_max <= MAX_DOTS { scale_max * 18 } else { 160 };

@@ -125,8 +125,11 @@ fn count(
 ) -> Html {
     let votes = view.choices[index].counts[column];
     if view.open_column != Some(column) {
-        let max_votes =
-            view.choices.iter().flat_map(|it| &it.counts).fold(1, |max_votes: u32, it| max_votes.max(*it));
+        let max_votes = view
+            .choices
+            .iter()
+            .flat_map(|it| &it.counts)
+            .fold(1, |max_votes: u32, it| max_votes.max(*it));
         return html! { <td class="votes">{ votes }<meter max={max_votes.to_string()} value={votes.to_string()} aria-hidden="true" /></td> };
     }
     // Send the count on every input event, because the next key may come from the remote control.

@@ -77,8 +77,11 @@ impl FailureTest {
     pub fn advance(&mut self, events: u32) -> bool {
         let mut pending =
             self.results.iter_mut().zip(&mut self.seeds).filter(|(it, _)| it.1.is_none());
-        let next =
-            if self.is_interleaved { pending.min_by_key(|(_, it)| 0 < it.0) } else { pending.next() };
+        let next = if self.is_interleaved {
+            pending.min_by_key(|(_, it)| 0 < it.0)
+        } else {
+            pending.next()
+        };
         let Some(((failure, result), (seed, discarded))) = next else { return false };
         let run_result = match &mut self.setup {
             None => untried_result(&self.world, Reason::AlreadyDown),

@@ -215,8 +215,9 @@ fn start_writers(cluster: &Cluster, copy: &mut Simulation, case: &Case) -> Vec<C
             wait: cluster.wait_replicas,
             credentials: cluster.config(master.ix).map(clients::credentials).unwrap_or_default(),
         };
-        writers
-            .extend(copy.apply_action(writer.start(outside), &mut ()).and_then(|applied| applied.client));
+        writers.extend(
+            copy.apply_action(writer.start(outside), &mut ()).and_then(|applied| applied.client),
+        );
         if case.fault == Fault::Isolate && affected.contains(&master.ix) {
             let isolated_writer = Writer { nodes: vec![master.ix], ..writer };
             copy.apply_action(isolated_writer.start(Place::Container(master.ix)), &mut ());

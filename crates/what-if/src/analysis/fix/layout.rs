@@ -78,7 +78,8 @@ impl Layout {
         }
         let site = |host: &Host| {
             let host_domains = &domains[index(*host.servers.first()?)];
-            let domain_of = |scope| host_domains.iter().copied().find(|domain| cases[*domain].scope == scope);
+            let domain_of =
+                |scope| host_domains.iter().copied().find(|domain| cases[*domain].scope == scope);
             Some(Site {
                 host: domain_of(Scope::Host)?,
                 zone: domain_of(Scope::Zone),
@@ -105,8 +106,10 @@ impl Layout {
             domains,
             // A write needs the replicas that the client waits for (`wait_replicas`) or that `min-replicas-to-write`
             // demands, whichever is more.
-            min_survivors: 1
-                + cluster.configs().map(required_replicas).fold(cluster.wait_replicas, u32::max) as usize,
+            min_survivors: 1 + cluster
+                .configs()
+                .map(required_replicas)
+                .fold(cluster.wait_replicas, u32::max) as usize,
         }
     }
 
@@ -214,7 +217,9 @@ impl Layout {
             Move::Add { node, shard, site } => {
                 let base_domains = [self.own_domain(node), site.host];
                 self.domains.resize(node, Vec::new());
-                self.domains.push(base_domains.into_iter().chain(site.zone).chain(site.container).collect());
+                self.domains.push(
+                    base_domains.into_iter().chain(site.zone).chain(site.container).collect(),
+                );
                 self.shards[shard].push(node);
                 // If no existing host can take a second node, a new host cannot either.
                 if !self.sites.is_empty() && !self.sites.contains(&site) {
@@ -229,15 +234,17 @@ impl Layout {
     /// Short sequences of commands that change a shard.
     fn commands(&self, shard: usize) -> Vec<Vec<Move>> {
         let own_replicas = &self.shards[shard][1..];
-        let mut sequences: Vec<Vec<Move>> = own_replicas.iter().map(|node| vec![Move::Promote(*node)]).collect();
+        let mut sequences: Vec<Vec<Move>> =
+            own_replicas.iter().map(|node| vec![Move::Promote(*node)]).collect();
         let others = self.shards.iter().enumerate().filter(|(other, _)| *other != shard);
         let replicas = others
             .flat_map(|(other, nodes)| nodes[1..].iter().map(move |node| (Some(other), *node)));
         for (other, node) in self.spares.iter().map(|node| (None, *node)).chain(replicas) {
             let take = Move::Attach { node, shard };
             sequences.extend([vec![take], vec![take, Move::Promote(node)]]);
-            for (other, &own_replica) in
-                other.into_iter().flat_map(|other| own_replicas.iter().map(move |own_replica| (other, own_replica)))
+            for (other, &own_replica) in other
+                .into_iter()
+                .flat_map(|other| own_replicas.iter().map(move |own_replica| (other, own_replica)))
             {
                 let give = Move::Attach { node: own_replica, shard: other };
                 sequences.extend([
@@ -280,8 +287,11 @@ impl Layout {
         max_risks: usize,
     ) -> Option<Vec<Move>> {
         let current = self.violations();
-        let sequences =
-            current.shards.iter().take(MAX_SHARDS_PER_ROUND).flat_map(|shard| candidates(self, *shard));
+        let sequences = current
+            .shards
+            .iter()
+            .take(MAX_SHARDS_PER_ROUND)
+            .flat_map(|shard| candidates(self, *shard));
         let gain = |moves: Vec<Move>| {
             let (after, _) = self.after_moves(&moves).filter(|(_, risks)| *risks <= max_risks)?;
             Some((current.cost.checked_sub(after.violations().cost)?, moves))
@@ -367,7 +377,11 @@ fn to_steps(
                 let host = hosts
                     .entry(site.host)
                     .or_insert(Host { zone: zone.unwrap_or_default(), ..fresh_host });
-                steps.push(Step::Add { node: container_ix(node), master: master(shard), host: host.clone() });
+                steps.push(Step::Add {
+                    node: container_ix(node),
+                    master: master(shard),
+                    host: host.clone(),
+                });
                 host.servers.push(container_ix(node));
             }
         }

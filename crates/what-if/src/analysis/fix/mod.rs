@@ -70,7 +70,8 @@ pub(super) fn with_replicas(
         for (master, node) in
             masters.filter(|ix| cluster.replicas(*ix).count() <= nth).zip(&mut indices)
         {
-            let master_host = cluster.hosts.iter().find(|host| host.servers.contains(&master)).cloned();
+            let master_host =
+                cluster.hosts.iter().find(|host| host.servers.contains(&master)).cloned();
             let master_host = master_host.unwrap_or_else(|| Host::new(String::new(), vec![master]));
             let host = if has_network { new_node::new_host(cluster, &hosts) } else { master_host };
             hosts.push(host.clone());

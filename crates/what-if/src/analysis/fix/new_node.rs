@@ -78,8 +78,9 @@ impl NewNode {
         let listed_host = |ix| listing::address(spec, ix).map(|(ip, _)| ip);
         let ip = match launch {
             Launch::Process => Some(bind.unwrap_or(Ipv4Addr::LOCALHOST).to_string()),
-            _ => listed_host(neighbour)
-                .filter(|_| !is_new_host && members().all(|it| listed_host(it) == listed_host(neighbour))),
+            _ => listed_host(neighbour).filter(|_| {
+                !is_new_host && members().all(|it| listed_host(it) == listed_host(neighbour))
+            }),
         };
         // A pasted machine with several nodes is a container without a server.
         let is_machine = ip.is_some() && !spec.servers().any(|(ix, _)| Some(ix) == owner);
@@ -93,7 +94,8 @@ impl NewNode {
         let port = if is_loopback || owner.is_none() || announced.is_some() {
             free_port(spec, earlier, &|_| true)?
         } else if launch == Launch::Manual && !host.servers.is_empty() {
-            let is_on_host = |it| host.servers.contains(&it) || ip.is_some() && listed_host(it) == ip;
+            let is_on_host =
+                |it| host.servers.contains(&it) || ip.is_some() && listed_host(it) == ip;
             free_port(spec, earlier, &is_on_host)?
         } else {
             cluster.config(template)?.port
@@ -163,11 +165,14 @@ fn free_port(
 ) -> Option<u16> {
     let existing = spec.servers().map(|(ix, it)| (ix, [it.config.port, it.config.bus_port()]));
     let planned = earlier.iter().map(|it| (it.ix, [it.port, it.port.saturating_add(BUS_OFFSET)]));
-    let used: Vec<[u16; 2]> = existing.chain(planned).filter(|it| is_relevant(it.0)).map(|it| it.1).collect();
+    let used: Vec<[u16; 2]> =
+        existing.chain(planned).filter(|it| is_relevant(it.0)).map(|it| it.1).collect();
     let published = || spec.namespaces.iter().flat_map(|it| &it.published).map(|it| it.host_port);
     let is_free = |port| used.iter().flatten().copied().chain(published()).all(|it| it != port);
     let (highest, max_port) = (used.iter().map(|[port, _]| *port).max()?, u16::MAX - BUS_OFFSET);
-    (highest..=max_port).chain(6379..=max_port).find(|port| is_free(*port) && is_free(port + BUS_OFFSET))
+    (highest..=max_port)
+        .chain(6379..=max_port)
+        .find(|port| is_free(*port) && is_free(port + BUS_OFFSET))
 }
 
 pub(super) fn namespace_of(spec: &Spec, ix: ContainerIx) -> Option<&Namespace> {
@@ -202,7 +207,9 @@ fn uses_loopback(cluster: &Cluster) -> bool {
 /// Whether a new host could reach the nodes. It cannot if they know each other by one machine's loopback address.
 pub(in crate::analysis) fn can_add_host(cluster: &Cluster) -> bool {
     match cluster.masters().next().and_then(|first| namespace_of(&cluster.spec, first.ix)) {
-        Some(namespace) if namespace.owner.is_some() => !namespace.addresses.is_empty() && !uses_loopback(cluster),
+        Some(namespace) if namespace.owner.is_some() => {
+            !namespace.addresses.is_empty() && !uses_loopback(cluster)
+        }
         // Servers that bind different loopback addresses already stand in for separate hosts.
         _ => !cluster.spec.is_host_only() && 1 < cluster.hosts.len(),
     }

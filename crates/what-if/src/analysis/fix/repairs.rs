@@ -53,7 +53,8 @@ pub(super) fn steps(
 fn lacks_password(config: &Config) -> bool {
     let [user, requirepass, masterauth] = ["masteruser", "requirepass", "masterauth"]
         .map(|name| config.get(name).unwrap_or_default());
-    let is_accepted = config.users().iter().any(|it| !it.nopass && it.accepts(masterauth.as_bytes()));
+    let is_accepted =
+        config.users().iter().any(|it| !it.nopass && it.accepts(masterauth.as_bytes()));
     user.is_empty() && requirepass != masterauth && !is_accepted
 }
 

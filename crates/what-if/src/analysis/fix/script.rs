@@ -212,7 +212,8 @@ impl<'a> ScriptBuilder<'a> {
         let [docker, server] = node.options(self.cluster.is_pasted()).map(quoted);
         let profile = self.cluster.config(node.template).map(|it| it.profile()).unwrap_or_default();
         let repository = profile.image().split(':').next().unwrap_or_default();
-        let (template_word, product) = (&self.words[&node.template], profile.product().to_lowercase());
+        let (template_word, product) =
+            (&self.words[&node.template], profile.product().to_lowercase());
         format!(
             "read_settings {template_word}\n\
              version=$(field {template_word} server {product}_version)\n\

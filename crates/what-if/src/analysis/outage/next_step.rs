@@ -74,14 +74,16 @@ impl NextStep {
                 let mut lines = possible_causes(formatter, spec, diagnosis);
                 lines.extend(diagnosis.causes().find_map(usual_remedies).map(|id| word(lang, id)));
                 let nodes = missing_output(spec);
-                let args = [("count", nodes.len().into()), ("nodes", formatter.names(&nodes).into())];
+                let args =
+                    [("count", nodes.len().into()), ("nodes", formatter.names(&nodes).into())];
                 lines.push(text(lang, "outage-next.collect", &args));
                 lines
             }
-            (NextStep::CheckSilentNodes, _) => {
-                [possible_causes(formatter, spec, diagnosis), vec![word(lang, "outage-next.silent")]]
-                    .concat()
-            }
+            (NextStep::CheckSilentNodes, _) => [
+                possible_causes(formatter, spec, diagnosis),
+                vec![word(lang, "outage-next.silent")],
+            ]
+            .concat(),
             (NextStep::CheckFiles, _) => vec![word(lang, "outage-next.files")],
             (NextStep::Repair, Some(cause)) => {
                 vec![word(lang, &["outage-next", cause.name()].join("."))]
@@ -140,7 +142,8 @@ fn shows_all_candidates(spec: &Spec, cause: &Cause) -> bool {
 
 /// Whether the nodes that neither answered nor refused the connection are enough for a working cluster.
 fn may_serve_elsewhere(spec: &Spec) -> bool {
-    let Some((viewer, server)) = spec.servers().find(|it| listed_server(spec, it.0).has_view) else {
+    let Some((viewer, server)) = spec.servers().find(|it| listed_server(spec, it.0).has_view)
+    else {
         return false;
     };
     let view = initial_view(spec, viewer);

@@ -50,7 +50,8 @@ pub fn start_error(spec: &Spec, server: ContainerIx, until: Time) -> Diagnostic 
             args,
         };
     };
-    let container_entries = log[..index].iter().filter(|entry| entry.source == EntrySource::Container(ix));
+    let container_entries =
+        log[..index].iter().filter(|entry| entry.source == EntrySource::Container(ix));
     let mut messages: Vec<String> = container_entries.filter_map(warning).collect();
     if messages.is_empty() {
         let output = world.container_output(ix).into_iter();
@@ -69,13 +70,15 @@ pub fn creation_error(spec: &Spec, until: Time) -> Option<Diagnostic> {
     let error = |(ix, container): (ContainerIx, &Container)| {
         let output: Vec<String> = world.container_output(ix).into_iter().map(|it| it.1).collect();
         let last_line = output.iter().rfind(|it| it.contains(char::is_alphabetic))?;
-        let (last_line, service) = (Secrets::of(spec, Vec::new()).mask(last_line), container.service.clone());
+        let (last_line, service) =
+            (Secrets::of(spec, Vec::new()).mask(last_line), container.service.clone());
         let (code, status) = match world.state(ix) {
             ContainerState::Exited(0) => return None,
             ContainerState::Exited(status) => (DiagnosticCode::JobFails, status.to_string()),
             _ => (DiagnosticCode::JobWaits, String::new()),
         };
-        let args = vec![("service", service), ("code", status), ("text", last_line.trim().to_owned())];
+        let args =
+            vec![("service", service), ("code", status), ("text", last_line.trim().to_owned())];
         Some(Diagnostic { at: FilePlace::default(), code, args })
     };
     let is_job = |it: &(ContainerIx, &Container)| {

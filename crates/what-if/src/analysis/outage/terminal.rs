@@ -42,7 +42,8 @@ impl Findings {
         }
         let mut has_evidence = true;
         loop {
-            let footer = text(lang, "outage-more", &[("count", (entries.len() - shown.len()).into())]);
+            let footer =
+                text(lang, "outage-more", &[("count", (entries.len() - shown.len()).into())]);
             let output = compose(&shown, has_evidence, &footer);
             let height = output.lines().filter(|line| !line.starts_with(COMMAND_INDENT)).count();
             if height <= max_lines || !has_evidence && shown.len() <= 1 {

@@ -183,7 +183,11 @@ impl Comparison {
             format!("{}\n{}\n{}\n", headline(lang, self), intro(lang, self), caption(lang, self));
         let mut extra_assumptions = super::headline::guesses(lang, &self.cluster);
         extra_assumptions.extend(client_assumption(lang, self));
-        format!("{head}\n{}{}", self.to_table(lang), assumptions_text(lang, &self.cluster, &extra_assumptions))
+        format!(
+            "{head}\n{}{}",
+            self.to_table(lang),
+            assumptions_text(lang, &self.cluster, &extra_assumptions)
+        )
     }
 
     /// The results as one line of JSON, with a summary for each value.

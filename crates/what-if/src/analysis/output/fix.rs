@@ -282,7 +282,11 @@ pub(super) fn to_json(report: &Report) -> Option<FixJson<'_>> {
     Some(FixJson {
         steps: nodes.map(|(step, node)| step_json(&final_report.cluster, step, node)).collect(),
         complete: !final_report.tallies.iter().any(still_fails),
-        remaining: final_report.cases().filter(|it| still_fails(it.1)).map(|(case, _)| case.id()).collect(),
+        remaining: final_report
+            .cases()
+            .filter(|it| still_fails(it.1))
+            .map(|(case, _)| case.id())
+            .collect(),
         after: after.map(|(case, tally)| case_json(&final_report.cluster, case, tally)).collect(),
         script: report.fix_script(),
         notes: result,

@@ -90,7 +90,11 @@ pub(super) fn guesses(lang: Lang, cluster: &Cluster) -> Vec<String> {
     unsaved.arrange(Ord::cmp);
     unsaved.dedup();
     if !unsaved.is_empty() {
-        sentences.push(text(lang, "what-if-unsaved-settings", &[("names", unsaved.join(", ").into())]));
+        sentences.push(text(
+            lang,
+            "what-if-unsaved-settings",
+            &[("names", unsaved.join(", ").into())],
+        ));
     }
     if !cluster.unfinished_jobs.is_empty() {
         sentences.push(text(

@@ -209,8 +209,10 @@ pub fn assumptions(lang: Lang, cluster: &Cluster) -> Vec<String> {
 
 /// The section on settings and assumptions that ends a text report.
 fn assumptions_text(lang: Lang, cluster: &Cluster, extra: &[String]) -> String {
-    let lines =
-        [settings(lang, cluster)].into_iter().chain(extra.to_vec()).chain(assumptions(lang, cluster));
+    let lines = [settings(lang, cluster)]
+        .into_iter()
+        .chain(extra.to_vec())
+        .chain(assumptions(lang, cluster));
     format!(
         "\n{}\n{}",
         word(lang, "what-if-assumptions"),

@@ -107,13 +107,15 @@ pub fn headline(lang: Lang, rehearsal: &Rehearsal) -> Headline {
             .map(|(_, it)| secrets.mask(&it.message(lang)) + &containers(lang, cluster)),
     );
     details.extend(rehearsal.script.had_crlf.then(|| word(lang, "what-if-script-crlf")));
-    details
-        .extend(rehearsal.first_run.iter().flat_map(|first_run| observations(lang, first_run, &secrets)));
+    details.extend(
+        rehearsal.first_run.iter().flat_map(|first_run| observations(lang, first_run, &secrets)),
+    );
     details.extend(advice(lang, rehearsal));
     details.extend(conclusion(lang, rehearsal));
     let script_cost = cost(lang, cluster, undisturbed).filter(|_| rehearsal.passes());
-    details
-        .extend(script_cost.map(|it| text(lang, "what-if-cost-undisturbed", &[("cost", it.into())])));
+    details.extend(
+        script_cost.map(|it| text(lang, "what-if-cost-undisturbed", &[("cost", it.into())])),
+    );
     let during = rehearsal
         .runs
         .iter()
@@ -265,13 +267,15 @@ pub fn tables(lang: Lang, rehearsal: &Rehearsal) -> Vec<Table> {
     tables.arrange_by(|table| Reverse(table.rows.first().map(Row::severity)));
     tables.push(table(word(lang, "what-if-moment-before"), &before));
     tables.push(table(word(lang, "what-if-moment-other"), &rest));
-    let mut undisturbed_row = worst_of(lang, rehearsal, builder.of_tally(rehearsal.undisturbed.clone()));
+    let mut undisturbed_row =
+        worst_of(lang, rehearsal, builder.of_tally(rehearsal.undisturbed.clone()));
     undisturbed_row.scope = word(lang, "what-if-script");
     undisturbed_row.fails |= rehearsal.fails_undisturbed();
     if rehearsal.first_run.as_ref().is_some_and(|it| it.restarts.first_failure.is_some()) {
         undisturbed_row.reason = word(lang, "what-if-restart.label");
     }
-    tables.insert(0, Table { title: word(lang, "what-if-undisturbed"), rows: vec![undisturbed_row] });
+    tables
+        .insert(0, Table { title: word(lang, "what-if-undisturbed"), rows: vec![undisturbed_row] });
     tables.retain(|table| !table.rows.is_empty());
     tables
 }

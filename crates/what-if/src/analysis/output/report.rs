@@ -18,8 +18,9 @@ use std::ops::Range;
 const MAX_ABSENT: usize = 6;
 
 fn title(lang: Lang, report: &Report) -> String {
-    let count =
-        |predicate: &dyn Fn(&Tally) -> bool| report.tallies.iter().filter(|it| predicate(it)).count();
+    let count = |predicate: &dyn Fn(&Tally) -> bool| {
+        report.tallies.iter().filter(|it| predicate(it)).count()
+    };
     let (down, data) = (count(&Tally::can_stay_down), count(&Tally::can_lose_data));
     let over = count(&|tally| report.thresholds.is_exceeded(tally));
     let slow = count(&Tally::has_slow_cluster);
@@ -135,8 +136,10 @@ pub fn tables(lang: Lang, report: &Report, is_grouped: bool) -> Vec<Table> {
     let entries: Vec<Entry<'_>> =
         report.cases().enumerate().map(|(index, (case, tally))| (index, case, tally)).collect();
     let kind = |(_, case, _): &Entry<'_>| (case.fault, case.scope == Scope::Pair);
-    let table =
-        |same_fault: &[Entry<'_>]| Table { title: group(lang, same_fault[0].1), rows: builder.rows(same_fault, &key) };
+    let table = |same_fault: &[Entry<'_>]| Table {
+        title: group(lang, same_fault[0].1),
+        rows: builder.rows(same_fault, &key),
+    };
     let mut tables: Vec<Table> = entries.chunk_by(|a, b| kind(a) == kind(b)).map(table).collect();
     tables.iter_mut().flat_map(|it| &mut it.rows).for_each(|row| row.repeats_nodes &= is_grouped);
     tables.arrange_by(|table| Reverse(table.rows.first().map(Row::severity)));

@@ -95,7 +95,8 @@ impl RowBuilder<'_> {
         let mut guessed = self.cluster.hosts.iter().filter(|it| it.placement != Placement::Known);
         let result = |it: &Tally| (self.result(it), it.slow_client_downtime().is_some());
         let is_same = |(_, case, tally): &Entry<'_>| {
-            (case.scope, case.fault, &case.nodes) == (Scope::Node, host_case.fault, &host_case.nodes)
+            (case.scope, case.fault, &case.nodes)
+                == (Scope::Node, host_case.fault, &host_case.nodes)
                 && result(tally) == result(host_tally)
         };
         host_case.scope == Scope::Host

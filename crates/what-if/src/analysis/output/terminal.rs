@@ -97,7 +97,10 @@ impl Layout {
             next_step: None,
             has_failed: !analysis.passes(),
             tables: rehearsal::tables(self.lang, analysis),
-            assumptions: vec![rehearsal::intro(self.lang, analysis), rehearsal::assumptions(self.lang)],
+            assumptions: vec![
+                rehearsal::intro(self.lang, analysis),
+                rehearsal::assumptions(self.lang),
+            ],
             max_lines: analysis.passes().then_some(max_lines),
         })
     }
@@ -133,7 +136,8 @@ impl Layout {
         let without_table = (0..=details.len())
             .map(|omitted| compose(&details[..details.len() - omitted], "", &end(omitted)));
         let mut candidates = with_table.chain(without_table);
-        candidates.find(|it| answer.max_lines.is_none_or(|max| it.lines().count() <= max))
+        candidates
+            .find(|it| answer.max_lines.is_none_or(|max| it.lines().count() <= max))
             .unwrap_or_else(|| compose(&[], "", &end(details.len())))
     }
 

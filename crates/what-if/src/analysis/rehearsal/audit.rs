@@ -117,10 +117,11 @@ impl<'a> Audit<'a> {
     /// accepted.
     fn check_new_node(&mut self, world: &World, line: u32, ix: ContainerIx, new: &Config) {
         let default = Config::default();
-        let is_on_other_node = |name: &str| self.cluster.configs().any(|it| it.get(name) == new.get(name));
+        let is_on_other_node =
+            |name: &str| self.cluster.configs().any(|it| it.get(name) == new.get(name));
         let mut names = changed_directives(&default, new).into_iter();
-        if let Some(name) =
-            names.find(|it| !is_per_node(it) && !is_on_other_node(it) && !is_covered(it, &default, new))
+        if let Some(name) = names
+            .find(|it| !is_per_node(it) && !is_on_other_node(it) && !is_covered(it, &default, new))
         {
             self.note(world, message_of(name), line, Some(ix), name);
         }
@@ -179,7 +180,8 @@ impl<'a> Audit<'a> {
         if self.compared_at.replace(now) == Some(now) {
             return None;
         }
-        let (write, first_line) = (script.last_write(), self.calls.last().map_or(1, |call| call.line));
+        let (write, first_line) =
+            (script.last_write(), self.calls.last().map_or(1, |call| call.line));
         self.calls.push(Call { started_at: world.now(), line: progress.line });
         let before = std::mem::replace(&mut self.edits, script.edits());
         if before == self.edits {
@@ -188,7 +190,9 @@ impl<'a> Audit<'a> {
         // The shell runs several lines without a pause, and any of them may have written.
         let text = self.script;
         let line_of = |word: &str| {
-            (first_line..write.line + 1).rfind(|it| text.line(*it).contains(word)).unwrap_or(write.line)
+            (first_line..write.line + 1)
+                .rfind(|it| text.line(*it).contains(word))
+                .unwrap_or(write.line)
         };
         let previous_setting = self.lines.last().copied();
         let nodes = self.compare_starts(world, script, &line_of);
@@ -228,9 +232,9 @@ impl<'a> Audit<'a> {
         self.starts.extend(added.map(|ix| world.server(ix).cloned()));
         let (mut nodes, line) = (Vec::new(), script.last_write().line);
         for (ix, start) in script.next_starts(&servers) {
-            let Ok(new) = start
-                .map_err(|reason| self.note(world, "what-if-untried.setting", line, Some(ix), &reason))
-            else {
+            let Ok(new) = start.map_err(|reason| {
+                self.note(world, "what-if-untried.setting", line, Some(ix), &reason)
+            }) else {
                 continue;
             };
             let Some(old) = self.starts[usize::from(ix.0)].replace(new.clone()) else { continue };

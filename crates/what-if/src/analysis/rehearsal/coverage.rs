@@ -96,19 +96,23 @@ pub(super) fn first_use_of_data(world: &World) -> Option<Time> {
     let mut empty_slots = BTreeSet::new();
     let mut sent = world.history().operations().filter(|it| it.kind != ClientKind::Application);
     let first_use = sent.find(|&it| {
-        let arg_is_one_of = |index, words: &str| words.split(' ').any(|word| has_word(it, index, word));
+        let arg_is_one_of =
+            |index, words: &str| words.split(' ').any(|word| has_word(it, index, word));
         let is_empty =
             it.reply().is_some_and(|it| [Reply::Int(0), Reply::Array(Vec::new())].contains(it));
         if is_empty && arg_is_one_of(1, "getkeysinslot countkeysinslot") {
             empty_slots.insert(it.command.get(2));
         }
         arg_is_one_of(0, "scan keys randomkey eval evalsha")
-            || arg_is_one_of(0, "function script") && !arg_is_one_of(1, "list stats dump exists load")
+            || arg_is_one_of(0, "function script")
+                && !arg_is_one_of(1, "list stats dump exists load")
             || it.is_write()
                 && it.times_applied() == 0
                 && it.error_code().is_none()
                 && !arg_is_one_of(0, "migrate flushall flushdb")
-            || arg_is_one_of(1, "setslot") && arg_is_one_of(3, "node") && !empty_slots.contains(&it.command.get(2))
+            || arg_is_one_of(1, "setslot")
+                && arg_is_one_of(3, "node")
+                && !empty_slots.contains(&it.command.get(2))
     });
     first_use.map(|it| it.started_at)
 }

@@ -75,6 +75,7 @@ pub(super) fn sync_timeout(world: &World) -> Millis {
 pub(super) fn has_split_passwords(cluster: &Cluster, world: &World) -> bool {
     let passwords_differ =
         |all: Vec<&Config>| all.windows(2).any(|pair| pair[0].requirepass != pair[1].requirepass);
-    let final_configs = cluster.members.iter().filter_map(|member| Some(world.node(member.ix)?.config()));
+    let final_configs =
+        cluster.members.iter().filter_map(|member| Some(world.node(member.ix)?.config()));
     !passwords_differ(cluster.configs().collect()) && passwords_differ(final_configs.collect())
 }

@@ -239,7 +239,8 @@ impl Rehearsal {
         // If the script fails by itself, every run with a failure would only show that again.
         self.has_failures &= !first.has_failure() && !self.undisturbed.has_unrecovered_client();
         if self.has_failures {
-            let all_cases = [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
+            let all_cases =
+                [Case::losses(&first.cluster), Case::crashes(&first.cluster, false)].concat();
             let classes = if self.shares_runs {
                 equivalence::classes(&first.cluster, &all_cases, &first.changed)
             } else {

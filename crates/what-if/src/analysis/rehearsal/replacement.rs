@@ -39,16 +39,17 @@ pub(super) fn hint(
     }
     let all_nodes: Vec<_> = cluster.members.iter().map(|it| it.ix).collect();
     let mut mapper = Mapper { cluster, world, is_guess: false };
-    let (id, line) = match if is_copy { copy_out(&words) } else { mapper.command(&all_nodes, &words) } {
-        Some(line) if is_copy => ("what-if-script-instead.copy", line),
-        Some(line) if mapper.is_guess => ("what-if-script-instead.guess", line),
-        Some(line) if name == "kubectl" && line.contains("docker restart") => {
-            ("what-if-script-instead.pod", line)
-        }
-        Some(line) => ("what-if-script-instead", line),
-        None if is_copy => return String::new(),
-        None => ("what-if-script-instead.unknown", mapper.docker("restart", &all_nodes[..1])),
-    };
+    let (id, line) =
+        match if is_copy { copy_out(&words) } else { mapper.command(&all_nodes, &words) } {
+            Some(line) if is_copy => ("what-if-script-instead.copy", line),
+            Some(line) if mapper.is_guess => ("what-if-script-instead.guess", line),
+            Some(line) if name == "kubectl" && line.contains("docker restart") => {
+                ("what-if-script-instead.pod", line)
+            }
+            Some(line) => ("what-if-script-instead", line),
+            None if is_copy => return String::new(),
+            None => ("what-if-script-instead.unknown", mapper.docker("restart", &all_nodes[..1])),
+        };
     let names =
         if has_variables || mapper.is_guess { containers(lang, cluster) } else { String::new() };
     format!("{names} {}\n    {line}", word(lang, id))
@@ -155,7 +156,8 @@ impl Mapper<'_> {
             if matching.is_empty() && (unit.contains("redis") || unit.contains("valkey")) {
                 matching = nodes.to_vec();
             }
-            let first = *matching.iter().find(|ix| self.port(**ix) == "6379").or(matching.first())?;
+            let first =
+                *matching.iter().find(|ix| self.port(**ix) == "6379").or(matching.first())?;
             self.is_guess |= 1 < matching.len();
             chosen.extend(if unit.contains('*') { matching } else { vec![first] });
         }
@@ -172,7 +174,8 @@ impl Mapper<'_> {
     fn kubectl(&mut self, all_nodes: &[ContainerIx], args: &[&str]) -> Option<String> {
         let (kubectl_args, pod_command) =
             args.split_at(args.iter().position(|it| *it == "--").unwrap_or(args.len()));
-        let words: Vec<&str> = operands(kubectl_args).into_iter().flat_map(|it| it.split('/')).collect();
+        let words: Vec<&str> =
+            operands(kubectl_args).into_iter().flat_map(|it| it.split('/')).collect();
         let is_kind = |word: &str| ["pod", "pods", "po"].contains(&word);
         match &words[..] {
             ["delete", kind, names @ ..] if is_kind(kind) && !names.is_empty() => {

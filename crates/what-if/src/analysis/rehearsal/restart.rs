@@ -72,15 +72,17 @@ impl Restarts {
             };
             result.count += 1;
             let is_new = before.world.node(ix).is_none();
-            for other in
-                members.clone().filter(|it| is_new || shard(ix).is_none() || shard(*it) == shard(ix))
+            for other in members
+                .clone()
+                .filter(|it| is_new || shard(ix).is_none() || shard(*it) == shard(ix))
             {
                 if failures.is_empty() {
                     break;
                 }
                 let earlier = restart(cluster, before, other, &mut Vec::new()).unwrap_or_default();
-                failures
-                    .retain(|failure| earlier.iter().all(|it| discriminant(it) != discriminant(failure)));
+                failures.retain(|failure| {
+                    earlier.iter().all(|it| discriminant(it) != discriminant(failure))
+                });
                 result.has_earlier_failure |= failures.is_empty();
             }
             if !failures.is_empty() {

@@ -57,9 +57,9 @@ pub(super) fn conflict(
                 if script.files.values().any(has_option) {
                     return Some(("what-if-untried.option", *ix, name));
                 }
-                let differs = saved_configs
-                    .iter()
-                    .any(|it| file_of(it.0) == Some(own_file) && it.1.get(name) != config.get(name));
+                let differs = saved_configs.iter().any(|it| {
+                    file_of(it.0) == Some(own_file) && it.1.get(name) != config.get(name)
+                });
                 differs.then_some(("what-if-untried.shared", *ix, name))
             })
     })

@@ -235,7 +235,8 @@ impl ScriptTrial {
                 .step_by((span.count() as usize).div_ceil(KEYS_PER_RANGE - 1))
                 .chain([last])
         });
-        let slots = spread_slots.take(MAX_KEYS).chain(named_slots.take(MAX_KEYS)).filter_map(Slot::new);
+        let slots =
+            spread_slots.take(MAX_KEYS).chain(named_slots.take(MAX_KEYS)).filter_map(Slot::new);
         copy.store(cluster, data::keys_in(SlotSet::of_ranges(slots.map(|it| (it, it)).collect())));
         let place = clients::unaffected_place(cluster, &copy.world, &[]);
         let writers: Vec<_> = cluster.masters().map(|master| (master, place)).collect();

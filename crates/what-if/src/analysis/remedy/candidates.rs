@@ -61,7 +61,8 @@ fn servers(world: &World) -> Vec<ContainerIx> {
 
 /// The cluster nodes that take commands.
 pub(super) fn running(world: &World) -> Vec<ContainerIx> {
-    let is_cluster_node = |ix: &_| running_node(world, *ix).is_some_and(|it| it.config().cluster_enabled);
+    let is_cluster_node =
+        |ix: &_| running_node(world, *ix).is_some_and(|it| it.config().cluster_enabled);
     world.container_ixs().filter(is_cluster_node).collect()
 }
 
@@ -175,8 +176,12 @@ impl RepairTargets {
         add(&mut nodes, &self.lost_replicas);
         let mut undo_steps = Vec::from_iter(world.rules().next().map(|_| Step::Heal));
         undo_steps.extend([Step::Resume(select(&nodes, &is_frozen)), Step::Start(stopped)]);
-        let mut candidates = vec![[undo_steps.clone(), vec![Step::Restart(self.offline.clone())]].concat()];
-        undo_steps.extend([Step::Start(first_stopped), Step::Start(select(&self.lost_replicas, &can_start))]);
+        let mut candidates =
+            vec![[undo_steps.clone(), vec![Step::Restart(self.offline.clone())]].concat()];
+        undo_steps.extend([
+            Step::Start(first_stopped),
+            Step::Start(select(&self.lost_replicas, &can_start)),
+        ]);
         candidates.extend(undo_steps.into_iter().map(|step| vec![step]));
         candidates
     }
@@ -204,7 +209,8 @@ impl RepairTargets {
         // No setting makes up for a missing majority.
         if !self.has_no_majority {
             let allow_failover = set(Setting::AllowFailover, &self.no_failover);
-            candidates.push(vec![allow_failover, set(Setting::AllowStale, &self.stale_to_allow(world))]);
+            candidates
+                .push(vec![allow_failover, set(Setting::AllowStale, &self.stale_to_allow(world))]);
             if self.has_uncovered_slots || !orphans.is_empty() {
                 let is_strict =
                     |ix| world.node(ix).is_some_and(|it| it.config().require_full_coverage);

@@ -183,7 +183,8 @@ impl Remedy {
         {
             return Some(Risk::AbandonsKeys);
         }
-        let has_election = is_listing && self.outcome.as_ref().is_some_and(|it| !it.elected.is_empty());
+        let has_election =
+            is_listing && self.outcome.as_ref().is_some_and(|it| !it.elected.is_empty());
         let risks = self.steps.iter().map(|step| step.risk(is_listing, &self.saved_servers));
         risks.chain(has_election.then_some(Risk::UnknownReplica)).max()
     }
@@ -312,7 +313,8 @@ impl Remedies {
         let run =
             self.run.get_or_insert_with(|| Run::new(baseline.world.clone(), &remedy.plan, seed));
         let Some(end_diagnosis) = run.advance(&remedy.plan, events) else { return false };
-        let mut outcome = Outcome::of(baseline, &remedy.steps, run, [&self.diagnosis, &end_diagnosis]);
+        let mut outcome =
+            Outcome::of(baseline, &remedy.steps, run, [&self.diagnosis, &end_diagnosis]);
         match self.partial.take() {
             Some(earlier) => outcome = earlier.merge(outcome),
             None => remedy.prepare_extensions(run, &end_diagnosis),
@@ -381,7 +383,8 @@ impl Remedies {
             })
         };
         let has_changed = |it: &Remedy| !self.diagnosis.causes().eq(it.remaining_causes());
-        let extendable = tried.iter().filter(|it| !it.extensions.is_empty() && harm(it) < least_harm);
+        let extendable =
+            tried.iter().filter(|it| !it.extensions.is_empty() && harm(it) < least_harm);
         let id = extendable
             .filter(|it| is_simplest(it) && has_changed(it))
             .min_by_key(|it| {

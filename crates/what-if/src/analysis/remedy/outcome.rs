@@ -191,7 +191,8 @@ fn election_races_validity(
         let (config, age) = (node.config(), node.replication().data_age_ms(world.now()));
         let timeout = config.cluster_node_timeout.0;
         let remaining_ms = (config.max_data_age().0 + timeout).checked_sub(age);
-        config.replica_validity_factor != 0 && remaining_ms.is_some_and(|it| it < timeouts * timeout + 2000)
+        config.replica_validity_factor != 0
+            && remaining_ms.is_some_and(|it| it < timeouts * timeout + 2000)
     });
     is_near_limit
         && !steps.iter().any(|step| matches!(step, Step::Set(Setting::AllowStale, _)))

@@ -148,7 +148,8 @@ impl Remedy {
     }
 
     fn service_text(&self, lang: Lang, outcome: &Outcome) -> Option<String> {
-        let sentence = |name, args: &[(&str, Arg)]| Some(attribute(lang, "remedy-service", name, args));
+        let sentence =
+            |name, args: &[(&str, Arg)]| Some(attribute(lang, "remedy-service", name, args));
         match outcome.service {
             Recovery::Restored { .. } if !self.restores() => None,
             Recovery::Restored { after: Millis(0) } => Some(word(lang, "remedy-service")),
@@ -186,8 +187,9 @@ impl Remedy {
                 return Some(attribute(formatter.lang, "remedy-loss", "earlier", &args));
             }
             _ if outcome.loss() == 0 => {
-                return (!replicas.is_empty())
-                    .then(|| attribute_with_nodes(formatter, "remedy-loss", "doubtful", &replicas));
+                return (!replicas.is_empty()).then(|| {
+                    attribute_with_nodes(formatter, "remedy-loss", "doubtful", &replicas)
+                });
             }
             (Source::Listing, _)
                 if shards.iter().all(|ix| self.steps.iter().any(|it| it.starts(*ix))) =>
@@ -235,7 +237,9 @@ impl Remedy {
                     promoted.extend(nodes);
                 }
                 Step::Start(_) | Step::Restart(_) => sentences.push(assumption("start", nodes)),
-                Step::Wait if !outcome.is_restored() => sentences.push(word(lang, "remedy-assumes")),
+                Step::Wait if !outcome.is_restored() => {
+                    sentences.push(word(lang, "remedy-assumes"))
+                }
                 Step::MasterAuth(_)
                 | Step::Meet(_)
                 | Step::Fix

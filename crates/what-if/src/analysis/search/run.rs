@@ -176,8 +176,10 @@ impl<'a> Watcher<'a> {
         match step {
             Step::Act(action) => _ = self.copy.apply_action(action, &mut self.log),
             Step::Connect(node, action) => {
-                let client =
-                    self.copy.apply_action(action, &mut self.log).and_then(|applied| applied.client);
+                let client = self
+                    .copy
+                    .apply_action(action, &mut self.log)
+                    .and_then(|applied| applied.client);
                 self.terminals.extend(client.map(|client| (node, client)));
             }
             Step::KillClients(node) => {

@@ -58,7 +58,8 @@ impl Cluster {
     fn choose_client(&mut self, text: &str) -> Result<(), Error> {
         let mut client = ClientConfig::parse(text)?;
         let assignments = text.split_whitespace().filter_map(|word| word.split_once('='));
-        let explicit: Vec<_> = assignments.flat_map(|(name, _)| client.preset().option(name)).collect();
+        let explicit: Vec<_> =
+            assignments.flat_map(|(name, _)| client.preset().option(name)).collect();
         for (name, value) in &self.client_options {
             if client.preset().option(name).is_ok_and(|it| !explicit.contains(&it)) {
                 client.set(name, value)?;

@@ -52,9 +52,12 @@ pub fn configure(
                 .map_err(|error| (index, error))?;
         if is_simulated {
             let adds_up = is_repeated && ["save", "client-output-buffer-limit"].contains(&&*key);
-            let combined_value = configs(spec).next().filter(|_| adds_up).and_then(|config| config.get(&key));
+            let combined_value =
+                configs(spec).next().filter(|_| adds_up).and_then(|config| config.get(&key));
             result.changed.retain(|(earlier_key, _)| *earlier_key != key);
-            result.changed.push((key, masked_line(&name, combined_value.as_deref().unwrap_or(value))));
+            result
+                .changed
+                .push((key, masked_line(&name, combined_value.as_deref().unwrap_or(value))));
         } else if !result.ignored.contains(&name) {
             result.ignored.push(mask_name(&name));
         }

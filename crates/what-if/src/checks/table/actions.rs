@@ -139,7 +139,11 @@ fn unrepaired_faults(context: &CheckContext<'_>) -> usize {
 }
 
 /// The nodes that a fault still keeps out of the cluster. A node without its disk never returns as itself.
-fn excluded_nodes(context: &CheckContext<'_>, fault: &Action, later: &[&Action]) -> Vec<ContainerIx> {
+fn excluded_nodes(
+    context: &CheckContext<'_>,
+    fault: &Action,
+    later: &[&Action],
+) -> Vec<ContainerIx> {
     use Action::*;
     let is_ended = |ix: ContainerIx| {
         later.contains(&&Start(ix))
@@ -203,7 +207,8 @@ fn is_admin_command(words: &[impl AsRef<[u8]>]) -> bool {
         words.get(index).is_some_and(|it| it.as_ref().eq_ignore_ascii_case(name.as_bytes()))
     };
     ADMIN_COMMANDS.iter().any(|(name, subcommands)| {
-        has_word(0, name) && (subcommands.is_empty() || subcommands.iter().any(|it| has_word(1, it)))
+        has_word(0, name)
+            && (subcommands.is_empty() || subcommands.iter().any(|it| has_word(1, it)))
     })
 }
 
@@ -225,8 +230,8 @@ fn admin_commands(context: &CheckContext<'_>) -> usize {
 fn begins_call<'a>(calls: &mut Vec<&'a Operation>, next: &'a Operation) -> bool {
     let node = |it: &Operation| it.attempts.first().and_then(|attempt| attempt.node);
     let mut latest_call = calls.iter().filter(|it| it.client == next.client).peekable();
-    let is_new =
-        latest_call.peek().is_none() || latest_call.any(|it| it.command != next.command || node(it) == node(next));
+    let is_new = latest_call.peek().is_none()
+        || latest_call.any(|it| it.command != next.command || node(it) == node(next));
     if is_new {
         calls.retain(|it| it.client != next.client);
     }

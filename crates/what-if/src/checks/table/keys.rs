@@ -131,7 +131,9 @@ fn slot_spread(context: &CheckContext<'_>) -> CheckValue {
 
 fn slot_moves(context: &CheckContext<'_>) -> CheckValue {
     let index_after = |time| context.service_history.partition_point(|(at, _)| *at <= time);
-    let history = context.service_history.get(index_after(context.since).saturating_sub(1)..index_after(context.now));
+    let history = context
+        .service_history
+        .get(index_after(context.since).saturating_sub(1)..index_after(context.now));
     number(history.unwrap_or_default().windows(2).map(|it| reassigned(&it[0].1, &it[1].1)).sum())
 }
 

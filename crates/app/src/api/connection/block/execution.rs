@@ -278,10 +278,10 @@ impl Execution {
         if info.has_word("up,logs") {
             known_edits.extend(confirmed_exits(run, &self.command.output));
         }
-        self.reply.comparison = compare::compare(&info, &self.command.output, &printed, known_edits);
+        self.reply.comparison =
+            compare::compare(&info, &self.command.output, &printed, known_edits);
         self.reply.failed = !info.errors.is_empty() && !self.reply.comparison.is_unchecked;
-        self.reply.hangs =
-            info.is_running && !info.is_endless() && !self.shows_waiting(&info);
+        self.reply.hangs = info.is_running && !info.is_endless() && !self.shows_waiting(&info);
     }
 
     /// Whether the article's output may be that of a command that has not ended.

@@ -87,7 +87,8 @@ pub(super) fn confirmed_exits(run: &Run, output: &[String]) -> Vec<(usize, Edit)
             let container_name = container.name.replace('_', "-");
             // The project's name may differ, or be left out.
             let service = format!("-{}-", container.service.replace('_', "-"));
-            let name_suffix = &container_name[container_name.rfind(&service).map_or(0, |at| at + 1)..];
+            let name_suffix =
+                &container_name[container_name.rfind(&service).map_or(0, |at| at + 1)..];
             (name.ends_with(name_suffix) && code == status.to_string()).then_some(())
         })
     };

@@ -33,7 +33,8 @@ pub(super) fn has_settled(world: &World) -> bool {
     };
     let known: Vec<_> = nodes.iter().map(known_by).collect();
     nodes.iter().enumerate().all(|(observer, node)| {
-        let mut peers = (0..nodes.len()).filter(|peer| known[observer][*peer] && known[*peer][observer]);
+        let mut peers =
+            (0..nodes.len()).filter(|peer| known[observer][*peer] && known[*peer][observer]);
         !is_about_to_serve(node)
             && peers.all(|peer| known[observer] == known[peer] && node.agrees_with(nodes[peer]))
     })

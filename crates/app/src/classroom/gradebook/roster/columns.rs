@@ -93,7 +93,10 @@ fn chosen_column(
         let titles = sheet.titles().iter().enumerate();
         titles.filter(|(_, title)| key(title) == key(choice)).map(|(column, _)| column).collect()
     };
-    match (&columns_matching(str::to_owned)[..], &columns_matching(|it| clean_cell(it).to_lowercase())[..]) {
+    match (
+        &columns_matching(str::to_owned)[..],
+        &columns_matching(|it| clean_cell(it).to_lowercase())[..],
+    ) {
         ([column], _) | (_, [column]) => Ok(Some(*column)),
         (_, []) => Err(RosterError::NoSuchColumn(role, choice.to_owned())),
         (_, several) => Err(RosterError::Ambiguous(role, several.to_vec())),
@@ -129,8 +132,11 @@ fn detect_column(
             number.or(worksheet.and_then(|it| it.email).filter(|_| role == ColumnRole::Email))
         );
     };
-    let best_columns: Vec<usize> = (0..titles.len()).filter(|it| ranks[*it] == Some(*best)).collect();
-    if role == ColumnRole::Email || best_columns[1..].iter().all(|it| values(*it).eq(values(best_columns[0]))) {
+    let best_columns: Vec<usize> =
+        (0..titles.len()).filter(|it| ranks[*it] == Some(*best)).collect();
+    if role == ColumnRole::Email
+        || best_columns[1..].iter().all(|it| values(*it).eq(values(best_columns[0])))
+    {
         Ok(Some(best_columns[0]))
     } else {
         Err(RosterError::Ambiguous(role, best_columns))

@@ -114,7 +114,8 @@ impl ClassRoster {
                     (true, true) if percent.is_none() && !has_same_grade => {
                         // There is nothing to make a link from. Moodle leaves a row alone that the file lacks.
                         let is_unchanged = format.has_comment(cell, &feedback.comment);
-                        omitted_rows.extend((is_unchanged && self.has_participants()).then_some(row));
+                        omitted_rows
+                            .extend((is_unchanged && self.has_participants()).then_some(row));
                         format.with_comment(cell, &feedback.comment)
                     }
                     (true, true) if !has_same_grade => {

@@ -138,7 +138,8 @@ impl StudentIndex {
     fn resembles_another(&self, typed: &str, owner: usize) -> bool {
         let mut typed = words(typed);
         typed.retain(|word| is_name_word(word));
-        let shared_count = |name: &Vec<String>| typed.iter().filter(|word| name.contains(word)).count();
+        let shared_count =
+            |name: &Vec<String>| typed.iter().filter(|word| name.contains(word)).count();
         let owner_count = shared_count(&self.words[owner]);
         self.words.iter().any(|name| owner_count < shared_count(name))
     }

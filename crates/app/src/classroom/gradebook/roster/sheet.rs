@@ -146,7 +146,10 @@ pub(super) fn participant_column(rows: &[&[String]]) -> Option<usize> {
     (0..top.first()?.len()).find(|column| {
         let participants: Vec<_> =
             top.iter().filter_map(|row| participant_number(row.get(*column)?)).collect();
-        let is_new = |nth: &usize| participants[*nth].0 == participants[0].0 && !participants[..*nth].contains(&participants[*nth]);
+        let is_new = |nth: &usize| {
+            participants[*nth].0 == participants[0].0
+                && !participants[..*nth].contains(&participants[*nth])
+        };
         top.len() < 2 * (0..participants.len()).filter(is_new).count()
     })
 }
@@ -192,7 +195,8 @@ fn records(text: &str, separator: u8, limit: usize) -> Vec<Vec<String>> {
     let rows = read(true);
     // A quote that is never closed would make one cell of all later students.
     let last = rows.last().and_then(|row| row.last());
-    let has_open_quote = last.is_some_and(|it| it.contains('\n')) && text.matches('"').count() % 2 == 1;
+    let has_open_quote =
+        last.is_some_and(|it| it.contains('\n')) && text.matches('"').count() % 2 == 1;
     if has_open_quote { read(false) } else { rows }
 }
 

@@ -104,7 +104,9 @@ impl ClassRoster {
             return scale.ok_or(TargetError::Thresholds(levels));
         }
         let scale_column = self.system.worksheet().and_then(|it| it.scale);
-        if let Some(levels_column) = self.sheet.column_of("scale").filter(|it| Some(*it) == scale_column) {
+        if let Some(levels_column) =
+            self.sheet.column_of("scale").filter(|it| Some(*it) == scale_column)
+        {
             return Err(TargetError::Levels(levels_column));
         }
         let Some(mut points) = typed_points.or_else(|| self.stated_maximum(column)) else {

@@ -30,7 +30,8 @@ pub fn accept_outside(lang: Lang, grader: &mut Grader, students: &[String]) -> R
     for student in students {
         let mut works = grader.outside_work(&table);
         if student != "all" {
-            let student_entries = table.find(student).map(|row| table.students[row].entries.concat());
+            let student_entries =
+                table.find(student).map(|row| table.students[row].entries.concat());
             let is_students = |id| student_entries.iter().flatten().any(|it| it.id == id);
             works.iter_mut().for_each(|work| work.entries.retain(|it| is_students(it.id)));
             if works.iter().all(|work| work.entries.is_empty()) {

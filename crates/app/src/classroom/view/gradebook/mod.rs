@@ -122,7 +122,12 @@ pub fn plain_text(lang: Lang, grader: &Grader) -> String {
     format!("{}\n\n{}", summary(lang, grader, &table), aligned(&cells))
 }
 
-fn cells(lang: Lang, titles: &[String], rows: &[StudentRow], shows_reasons: bool) -> Vec<Vec<String>> {
+fn cells(
+    lang: Lang,
+    titles: &[String],
+    rows: &[StudentRow],
+    shows_reasons: bool,
+) -> Vec<Vec<String>> {
     let has_ids = rows.iter().any(|row| !row.id.is_empty());
     let line = |name: &str, id: &str, score_cells: Vec<String>, total: String, notes: &str| {
         let student_cells = std::iter::once(name).chain(has_ids.then_some(id)).map(str::to_owned);
@@ -197,7 +202,9 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
         }
         for (column, title) in titles.iter().enumerate() {
             let column_notes = exercise_notes(lang, grader, student, column, &run_owners);
-            notes.extend((!column_notes.is_empty()).then(|| format!("{title}: {}", column_notes.join(" "))));
+            notes.extend(
+                (!column_notes.is_empty()).then(|| format!("{title}: {}", column_notes.join(" "))),
+            );
         }
         if !student.comment.trim().is_empty() {
             notes.push(text(

@@ -176,7 +176,9 @@ fn column_selects(lang: Lang, roster: &ClassRoster, are_written: bool) -> Vec<Ro
 /// The label of an extra first option, for a role whose column the headers do not determine.
 fn undecided(roster: &ClassRoster, role: ColumnRole) -> Option<&'static str> {
     let is_asked = roster.errors.iter().any(|error| match error {
-        RosterError::Ambiguous(error_role, _) | RosterError::NoSuchColumn(error_role, _) => *error_role == role,
+        RosterError::Ambiguous(error_role, _) | RosterError::NoSuchColumn(error_role, _) => {
+            *error_role == role
+        }
         RosterError::NoNames => role == ColumnRole::Name,
         RosterError::Overwrites(_) | RosterError::InvalidPoints | RosterError::TooLarge => false,
     });

@@ -117,11 +117,17 @@ fn error(lang: Lang, roster: &ClassRoster, error: &RosterError) -> String {
     let all_labels = || labels(&(0..roster.sheet.width).collect::<Vec<_>>());
     let role_arg = |role_arg: &ColumnRole| ("role", role_label(lang, *role_arg).into());
     match error {
-        RosterError::Ambiguous(error_role, columns) => {
-            text(lang, "roster-ambiguous", &[role_arg(error_role), ("list", labels(columns).into())])
-        }
+        RosterError::Ambiguous(error_role, columns) => text(
+            lang,
+            "roster-ambiguous",
+            &[role_arg(error_role), ("list", labels(columns).into())],
+        ),
         RosterError::NoSuchColumn(error_role, name) => {
-            let args = [role_arg(error_role), ("name", clean_cell(name).into()), ("list", all_labels().into())];
+            let args = [
+                role_arg(error_role),
+                ("name", clean_cell(name).into()),
+                ("list", all_labels().into()),
+            ];
             text(lang, "roster-no-column", &args)
         }
         RosterError::NoNames => text(lang, "roster-no-names", &[("list", all_labels().into())]),

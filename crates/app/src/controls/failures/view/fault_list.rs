@@ -28,8 +28,12 @@ impl FaultList<'_> {
         let (id, button_id, subject) = match fault {
             ActiveFault::Down(node) => ("active-down", "active-start", self.names(&[*node])),
             ActiveFault::Frozen(node) => ("active-frozen", "active-resume", self.names(&[*node])),
-            ActiveFault::PowerLost(servers) => ("active-no-power", "active-power-on", self.names(servers)),
-            ActiveFault::NetworkLost(servers) => ("active-no-network", "act-restart", self.names(servers)),
+            ActiveFault::PowerLost(servers) => {
+                ("active-no-power", "active-power-on", self.names(servers))
+            }
+            ActiveFault::NetworkLost(servers) => {
+                ("active-no-network", "act-restart", self.names(servers))
+            }
             ActiveFault::WrongClock(node) => {
                 ("active-clock", "action-clock-right", self.names(&[*node]))
             }
@@ -39,7 +43,10 @@ impl FaultList<'_> {
             },
         };
         let format_message = |id| text(self.lang, id, &[("who", subject.as_str().into())]);
-        FaultRow { text: format_message(id), restore: self.button(format_message(button_id), std::slice::from_ref(fault)) }
+        FaultRow {
+            text: format_message(id),
+            restore: self.button(format_message(button_id), std::slice::from_ref(fault)),
+        }
     }
 
     pub(super) fn button(&self, label: String, faults: &[ActiveFault]) -> Button {

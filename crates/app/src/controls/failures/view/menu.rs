@@ -98,7 +98,8 @@ impl Node<'_> {
         for (group, items) in groups.into_iter().enumerate() {
             for (section, item) in items.into_iter().filter(|it| allows(self.session, it.0)) {
                 let is_usual = group < 2 || self.member.is_responsive();
-                let is_on_first_page = if leading.is_empty() { is_usual } else { leading.contains(&section) };
+                let is_on_first_page =
+                    if leading.is_empty() { is_usual } else { leading.contains(&section) };
                 if is_on_first_page && first[0].len() + first[1].len() < MAX_ACTIONS {
                     first[group.min(1)].push(item);
                 } else {
@@ -134,7 +135,8 @@ impl Node<'_> {
             }
             items.extend(masters.into_iter().map(|it| (Section::MoveReplica, it)));
         }
-        let is_temporarily_blocked = self.session.layout_blocker().is_some_and(Blocker::is_temporary);
+        let is_temporarily_blocked =
+            self.session.layout_blocker().is_some_and(Blocker::is_temporary);
         for (section, mut button) in layout_actions(self.session, self.run, self.member) {
             if is_temporarily_blocked && button.message.is_none() {
                 button.reason = format!("{} {}", button.reason, self.word("menu-pauses-time"));

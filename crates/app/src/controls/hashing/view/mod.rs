@@ -65,7 +65,8 @@ impl Owners {
     pub(crate) fn of(session: &Session, members: &Members) -> Owners {
         let Some(run) = &session.run else { return Owners::default() };
         let availability = run.world().availability();
-        let (master_ixs, shards) = (availability.owners(), slot_owners::shard_numbers(run, members, &availability));
+        let (master_ixs, shards) =
+            (availability.owners(), slot_owners::shard_numbers(run, members, &availability));
         let tag = |ix| {
             let member_index = members.0.iter().position(|member| member.ix == ix);
             MasterTag {
@@ -73,7 +74,8 @@ impl Owners {
                 hue: slot_owners::hue(member_index.and_then(|it| shards[it])),
             }
         };
-        let span = |span: &SlotSpan| (*span, master_ixs.iter().position(|ix| Some(*ix) == span.owner));
+        let span =
+            |span: &SlotSpan| (*span, master_ixs.iter().position(|ix| Some(*ix) == span.owner));
         Owners {
             masters: master_ixs.iter().copied().map(tag).collect(),
             spans: availability.spans.iter().map(span).collect(),

@@ -55,7 +55,10 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
     TrafficView {
         label: word(lang, label),
         modes: modes
-            .map(|(mode, id)| Button { is_on: mode == current, ..mode_button(mode, word(lang, id)) })
+            .map(|(mode, id)| Button {
+                is_on: mode == current,
+                ..mode_button(mode, word(lang, id))
+            })
             .collect(),
         make_hot: other_key.filter(|_| has_modes).map(|key| {
             let label = text(lang, "traffic-make-hot", &[("key", argument(&key).into())]);
@@ -72,8 +75,9 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
                 Message::Operation(OperationMessage::Application(!is_writing)),
             )
         }),
-        wait: (sections.has(Section::Wait) && pinned.is_some())
-            .then(|| item("traffic-wait", is_wait_on, Message::Keys(KeysMessage::Wait(!is_wait_on)))),
+        wait: (sections.has(Section::Wait) && pinned.is_some()).then(|| {
+            item("traffic-wait", is_wait_on, Message::Keys(KeysMessage::Wait(!is_wait_on)))
+        }),
         topology_refresh: refresh_setting.map(|is_on| {
             item("traffic-refresh", is_on, Message::Keys(KeysMessage::TopologyRefresh(!is_on)))
         }),

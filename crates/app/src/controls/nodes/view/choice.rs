@@ -28,18 +28,25 @@ pub(super) fn draw(builder: &LayoutButtons<'_>, run: &Run) -> Option<Choice> {
 fn masters_for(builder: &LayoutButtons<'_>, run: &Run, replica: ContainerIx) -> Option<Choice> {
     let (lang, world) = (builder.session.page.lang, run.world());
     let current_master = world.container_of_any_id(world.node(replica)?.cluster().my_master()?)?;
-    let args = [("who", run.name_of(replica).into()), ("master", run.name_of(current_master).into())];
+    let args =
+        [("who", run.name_of(replica).into()), ("master", run.name_of(current_master).into())];
     let is_only_replica = drain::replicas(world, current_master).count() == 1;
     let id = if is_only_replica { "nodes-replica-only" } else { "nodes-replica-copies" };
     let drop_message = |master| Ok(Message::Nodes(NodesMessage::DropReplica(master)));
     let target = |ix| {
-        button(run.name_of(ix), drop_message(Some(ix)), cluster_commands::replicate(world, replica, ix))
+        button(
+            run.name_of(ix),
+            drop_message(Some(ix)),
+            cluster_commands::replicate(world, replica, ix),
+        )
     };
     let targets = drag::targets(builder.session, run, replica).ok()?.into_iter().map(target);
     Some(Choice {
         title: text(lang, "nodes-replica-choose", &args),
         text: text(lang, id, &args),
-        buttons: targets.chain([button(builder.word("nodes-cancel"), drop_message(None), None)]).collect(),
+        buttons: targets
+            .chain([button(builder.word("nodes-cancel"), drop_message(None), None)])
+            .collect(),
     })
 }
 

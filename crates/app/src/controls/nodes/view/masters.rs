@@ -38,7 +38,8 @@ pub(super) fn draw(
     let (lang, census) = (session.page.lang, run.key_census());
     let mut masters: Vec<Master> =
         members.0.iter().filter_map(|it| master(&census, members, it)).collect();
-    let no_count_id = if run.has_unknown_keys() { "data-keys-unknown" } else { "nodes-keys-unknown" };
+    let no_count_id =
+        if run.has_unknown_keys() { "data-keys-unknown" } else { "nodes-keys-unknown" };
     if run.has_unknown_keys() {
         masters.iter_mut().for_each(|master| master.keys = None);
     }
@@ -80,7 +81,8 @@ pub(super) fn draw(
 fn master(census: &KeyCensus, members: &Members, member: &Member) -> Option<Master> {
     // This is the most current node table entry for the member: its own while it is up, or else usually a peer's.
     let entry = members.current_entry(member).filter(|entry| entry.master.is_none())?;
-    let is_its_replica = |other: &&Member| other.own_entry().is_some_and(|me| me.master == Some(entry.id));
+    let is_its_replica =
+        |other: &&Member| other.own_entry().is_some_and(|me| me.master == Some(entry.id));
     (!entry.slots.is_empty() || member.has_met()).then(|| Master {
         node: member.ix,
         slots: SlotSet::clone(&entry.slots),

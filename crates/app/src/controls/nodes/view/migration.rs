@@ -56,7 +56,8 @@ fn title(lang: Lang, run: &Run, progress: &MoveProgress<'_>, transfers: &[Transf
         _ => ("nodes-title-several", to),
     };
     // Rounding gives a new master up to one more slot for each master.
-    let divisor = (2..=5).find(|divisor| count.abs_diff(usize::from(Slot::COUNT) / divisor) < *divisor);
+    let divisor =
+        (2..=5).find(|divisor| count.abs_diff(usize::from(Slot::COUNT) / divisor) < *divisor);
     let args = [
         ("part", divisor.unwrap_or(0).into()),
         ("count", count.into()),

@@ -62,7 +62,8 @@ fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> Ri
     let is_lost = copies.first().is_some_and(|it| it.state == CopyState::Lost);
     let lost_write = lost_write.filter(|_| is_lost && session.embed.figure.is_some());
     let only_on = copies.split_first().and_then(|(master, others)| {
-        let all_lag = others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
+        let all_lag =
+            others.iter().all(|it| matches!(it.state, CopyState::Stale | CopyState::Missing));
         (all_lag && !others.is_empty()).then(|| run.name_of(master.node))
     });
     let is_selected = session.controls.pins.selected() == Some(key);

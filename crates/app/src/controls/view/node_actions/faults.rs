@@ -42,10 +42,14 @@ impl NodeActionBuilder<'_> {
             effect: Some(PartitionEffect::Block),
         };
         let rule = Rule { verdict, ..cut.rule() };
-        let disabled_reason = self.run.world().rules().any(|it| *it == rule).then_some("failures-already");
+        let disabled_reason =
+            self.run.world().rules().any(|it| *it == rule).then_some("failures-already");
         let command = network_commands::of(self.lang, self.run, &rule, true).replace('\n', "; ");
         let msg = Message::Failures(FailuresMessage::AddRule(rule));
-        Ok(self.disabled_if(disabled_reason, self.action(kind.names().label, description, command, msg)))
+        Ok(self.disabled_if(
+            disabled_reason,
+            self.action(kind.names().label, description, command, msg),
+        ))
     }
 
     fn try_fault(&self, kind: FaultKind) -> Result<Button, &'static str> {

@@ -107,7 +107,11 @@ pub(super) fn actions(lang: Lang, run: &Run, members: &Members, member: &Member)
     match state {
         JoinState::NotMet => vec![
             command_button("action-add-master", "action-add-master-says", add.clone()),
-            command_button("action-add-replica", "action-add-replica-says", add + " --cluster-slave"),
+            command_button(
+                "action-add-replica",
+                "action-add-replica-says",
+                add + " --cluster-slave",
+            ),
         ],
         JoinState::Meeting | JoinState::TooFewSlots { .. } => {
             vec![command_button("action-give-slots", "action-give-slots-says", rebalance)]
@@ -141,7 +145,8 @@ fn join_state(run: &Run, members: &Members, member: &Member) -> Option<JoinState
         return None;
     }
     let mut clusters = run.world().nodes().map(|(_, node)| node.cluster());
-    let has_open_slot = |view: &Cluster| view.all_migrating().chain(view.all_importing()).next().is_some();
+    let has_open_slot =
+        |view: &Cluster| view.all_migrating().chain(view.all_importing()).next().is_some();
     Some(match (is_known(members, me), run.busy()) {
         (false, _) => JoinState::Meeting,
         (true, None) if clusters.any(has_open_slot) => JoinState::OpenSlot,
@@ -157,8 +162,9 @@ fn other_member<'a>(members: &'a Members<'a>, member: &Member) -> Option<&'a Mem
 
 /// Whether every responsive member has completed the handshake with the node and reports the cluster as ok.
 fn is_known(members: &Members, me: &NodeTableEntry) -> bool {
-    let is_met =
-        |entry: &NodeTableEntry| !entry.flags.has(Flags::HANDSHAKE) && !entry.flags.has(Flags::NOADDR);
+    let is_met = |entry: &NodeTableEntry| {
+        !entry.flags.has(Flags::HANDSHAKE) && !entry.flags.has(Flags::NOADDR)
+    };
     let knows = |other: &Member| other.entry_for(me.id).is_some_and(|entry| is_met(&entry));
     let others = members.0.iter().filter(|other| other.is_responsive() && other.has_met());
     others.into_iter().all(|other| other.cluster_ok == Some(true) && knows(other))

@@ -179,9 +179,13 @@ impl<'a> NodeActionBuilder<'a> {
         } else {
             ("act-pause", "action-pause-says", "STOP", Action::Pause(self.ix()))
         };
-        let disabled_reason = (!is_paused && !self.member.is_responsive()).then_some("act-why-not-running");
+        let disabled_reason =
+            (!is_paused && !self.member.is_responsive()).then_some("act-why-not-running");
         let command = self.signal(signal);
-        self.disabled_if(disabled_reason, self.action(label, description, command, Message::Act(action)))
+        self.disabled_if(
+            disabled_reason,
+            self.action(label, description, command, Message::Act(action)),
+        )
     }
 
     pub(crate) fn restart(&self) -> Button {
@@ -221,7 +225,10 @@ impl<'a> NodeActionBuilder<'a> {
     /// The button that crashes the process. Its description follows the container's restart policy.
     fn crash(&self) -> Button {
         let spec = self.run.world().spec();
-        let policy = spec.container(self.ix()).map(|container_spec| container_spec.restart).unwrap_or_default();
+        let policy = spec
+            .container(self.ix())
+            .map(|container_spec| container_spec.restart)
+            .unwrap_or_default();
         let description = match policy {
             Restart::No => "action-crash-stays",
             Restart::Always => "action-crash-always",
@@ -342,7 +349,8 @@ impl<'a> NodeActionBuilder<'a> {
             let master = self.members.master_of(other).map(|index| self.members.0[index].ix);
             master == Some(self.ix()) && other.is_responsive()
         };
-        let replica = self.members.0.iter().find(is_its_replica).filter(|_| self.member.is_responsive())?.ix;
+        let replica =
+            self.members.0.iter().find(is_its_replica).filter(|_| self.member.is_responsive())?.ix;
         let command = format!("{} cluster failover", cli(self.run.world(), replica));
         let (label, description, msg) = (
             "act-hand-over",
@@ -356,8 +364,11 @@ impl<'a> NodeActionBuilder<'a> {
     fn network_dependents(&self, container: ContainerIx) -> Vec<ContainerIx> {
         let spec = self.run.world().spec();
         let namespace_ix = spec.container(self.ix()).map(|container_spec| container_spec.namespace);
-        let owner = namespace_ix.and_then(|namespace_ix| spec.namespaces.get(usize::from(namespace_ix.0))?.owner);
-        let shares_namespace = |ix: &ContainerIx| spec.container(*ix).map(|container_spec| container_spec.namespace) == namespace_ix;
+        let owner = namespace_ix
+            .and_then(|namespace_ix| spec.namespaces.get(usize::from(namespace_ix.0))?.owner);
+        let shares_namespace = |ix: &ContainerIx| {
+            spec.container(*ix).map(|container_spec| container_spec.namespace) == namespace_ix
+        };
         let servers = self.run.shown_servers().iter().copied();
         if owner == Some(container) {
             servers.filter(|ix| shares_namespace(ix) && self.is_other_server(*ix)).collect()

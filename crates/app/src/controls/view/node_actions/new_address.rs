@@ -43,7 +43,9 @@ fn button(
         ),
     );
     match nodes.iter().find_map(|&ix| world.address_obstacle(ix)) {
-        Some(obstacle) => button.disabled(refusal(builder.lang, &obstacle, &|ix| builder.run.name_of(ix))),
+        Some(obstacle) => {
+            button.disabled(refusal(builder.lang, &obstacle, &|ix| builder.run.name_of(ix)))
+        }
         None => button,
     }
 }

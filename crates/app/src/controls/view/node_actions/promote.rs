@@ -13,8 +13,9 @@ impl NodeActionBuilder<'_> {
         self.member.own_entry().filter(|_| self.member.is_responsive())?.master?;
         let world = self.run.world();
         let availability = world.availability();
-        let is_reachable =
-            |it: &Member| it.is_responsive() && !it.is_isolated && !availability.is_cut_off(Some(it.ix));
+        let is_reachable = |it: &Member| {
+            it.is_responsive() && !it.is_isolated && !availability.is_cut_off(Some(it.ix))
+        };
         let master = self.members.master_of(self.member).map(|index| &self.members.0[index]);
         let cut_off = (!is_reachable(self.member)).then_some("promote-cut-off");
         let no_master = (!master.is_some_and(is_reachable)).then_some("promote-no-master");
@@ -26,7 +27,9 @@ impl NodeActionBuilder<'_> {
         let items = kinds.map(|(label, description, option, disabled_reason)| {
             let command = format!("{} cluster failover{option}", cli(world, self.ix()));
             let msg = Message::Console(ConsoleMessage::RunLine(command.clone()));
-            MenuItem::from(self.disabled_if(disabled_reason, self.action(label, description, command, msg)))
+            MenuItem::from(
+                self.disabled_if(disabled_reason, self.action(label, description, command, msg)),
+            )
         });
         Some(MenuItem::Submenu(word(self.lang, "promote"), items.into()))
     }

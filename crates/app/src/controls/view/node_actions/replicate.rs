@@ -11,7 +11,9 @@ const MAX_MASTERS: usize = 6;
 
 /// Returns a button for each other master with slots, or none unless the node is a running replica.
 pub(super) fn buttons(builder: &NodeActionBuilder<'_>) -> Vec<Button> {
-    let Some(master_index) = builder.members.master_of(builder.member).filter(|_| builder.member.is_responsive()) else {
+    let Some(master_index) =
+        builder.members.master_of(builder.member).filter(|_| builder.member.is_responsive())
+    else {
         return Vec::new();
     };
     let has_slots = |other: &&Member| {

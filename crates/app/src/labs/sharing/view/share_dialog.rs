@@ -46,7 +46,8 @@ pub fn share(session: &Session) -> Option<Share> {
             .sharing_note(lang)
             .filter(|_| session.navigation.topic == Topic::Build);
         let timeline = session.original_run().map(Run::timeline);
-        let omits_actions = timeline.is_some_and(|it| it.applied_actions().len() < it.actions().len());
+        let omits_actions =
+            timeline.is_some_and(|it| it.applied_actions().len() < it.actions().len());
         let omission = omits_actions.then(|| word(lang, "share-omits-later"));
         Share {
             note: note.into_iter().chain(omission).chain([length]).collect::<Vec<_>>().join(" "),
@@ -102,8 +103,8 @@ pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
     let is_solution = session.learning.challenges.is_watched(session.labs.open().lab);
     Some(SharedRunCard {
         title: word(lang, "shared-run-title"),
-        greeting: (shared_run.shows_notice && session.tools.what_if.watching.is_none()).then(|| {
-            match &shared_run.student {
+        greeting: (shared_run.shows_notice && session.tools.what_if.watching.is_none()).then(
+            || match &shared_run.student {
                 _ if is_solution => word(lang, "challenges-watching"),
                 Some((name, actions)) => {
                     let ellipsis = if MAX_ACTIONS < actions.len() { " …" } else { "" };
@@ -116,28 +117,40 @@ pub fn shared_run_card(session: &Session) -> Option<SharedRunCard> {
                     text(
                         lang,
                         "shared-run-student",
-                        &[("name", name.as_str().into()), ("way", actions.into()), ("at", at.into())],
+                        &[
+                            ("name", name.as_str().into()),
+                            ("way", actions.into()),
+                            ("at", at.into()),
+                        ],
                     )
                 }
                 None => word(
                     lang,
-                    if shared_run.previous_lab.is_some() { "shared-run-greeting" } else { "shared-run-first" },
+                    if shared_run.previous_lab.is_some() {
+                        "shared-run-greeting"
+                    } else {
+                        "shared-run-first"
+                    },
                 ),
-            }
-        }),
+            },
+        ),
         is_hand_in: shared_run.student.is_some() && !is_solution,
         summary: shared_run_summary(lang, shared_run, run),
         files: word(
             lang,
-            if session.editor.is_blank() { "shared-run-no-files" } else { "shared-run-came-with-files" },
+            if session.editor.is_blank() {
+                "shared-run-no-files"
+            } else {
+                "shared-run-came-with-files"
+            },
         ),
         return_message: shared_run
             .previous_lab
             .filter(|_| !is_solution)
             .map(|lab| Message::LabStore(LabStoreMessage::Open(lab))),
-        replay_check: shared_run
-            .matches_fingerprint
-            .map(|same| (same, word(lang, if same { "shared-run-same" } else { "shared-run-differs" }))),
+        replay_check: shared_run.matches_fingerprint.map(|same| {
+            (same, word(lang, if same { "shared-run-same" } else { "shared-run-differs" }))
+        }),
     })
 }
 

@@ -1,12 +1,9 @@
 //! Runs the actions of a prediction once the learner has guessed, or skips them.
 
+use crate::Session;
 use crate::effects::Effect;
 use crate::formats::Task;
-use crate::lessons::{
-    PartPhase, PredictionRun,
-    with_check_context,
-};
-use crate::Session;
+use crate::lessons::{PartPhase, PredictionRun, with_check_context};
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_what_if::checks::CheckContext;
 
@@ -32,8 +29,9 @@ impl Session {
         self.lesson_handler().advance_lead_in();
         self.perform_all(&predict.run);
         let Some(run) = &mut self.run else { return };
-        let right_choice =
-            |context: &CheckContext<'_>| predict.choices.iter().position(|(_, check)| check.holds(context));
+        let right_choice = |context: &CheckContext<'_>| {
+            predict.choices.iter().position(|(_, check)| check.holds(context))
+        };
         let outcome = with_check_context(run, begin, right_choice);
         let prediction = PredictionRun {
             guess,

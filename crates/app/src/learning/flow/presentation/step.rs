@@ -77,7 +77,8 @@ fn check(session: &mut Session) {
 
 /// A prediction shows what happened as soon as its run has ended.
 fn show_outcome(session: &mut Session) {
-    let is_watched = session.lessons.active.iter().any(|at| matches!(at.phase, PartPhase::Watched(_)));
+    let is_watched =
+        session.lessons.active.iter().any(|at| matches!(at.phase, PartPhase::Watched(_)));
     if is_watched && session.lesson_state().cursor() == Some(Cursor::Result(0)) {
         show_reveal(session, 1);
     }

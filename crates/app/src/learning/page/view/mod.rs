@@ -25,7 +25,8 @@ fn page(session: &Session) -> LearnView {
     let current = lessons.next_open_step(lessons.step_to_continue());
     let chapters: Vec<_> =
         (0..lessons.course.chapters.len()).map(|index| chapter(session, index, current)).collect();
-    let results = (!lessons.search_text.trim().is_empty()).then(|| search_results(session, current));
+    let results =
+        (!lessons.search_text.trim().is_empty()).then(|| search_results(session, current));
     let status = match (lessons.imported_count, &results) {
         _ if lessons.has_load_failed => word(lang, "map-failed"),
         _ if lessons.loaded_library.is_none() => word(lang, "map-loading"),
@@ -70,8 +71,11 @@ fn summary(session: &Session, chapters: &[LearnChapter], shows_challenges: bool)
         chapters.iter().flat_map(|it| if shows_challenges { &it.challenges } else { &it.steps });
     let count = |state| links.clone().filter(|it| it.state == state).count();
     let (par, total) = (count(LinkState::Par), links.clone().count());
-    let args =
-        [("done", (count(LinkState::Done) + par).into()), ("par", par.into()), ("of", total.into())];
+    let args = [
+        ("done", (count(LinkState::Done) + par).into()),
+        ("par", par.into()),
+        ("of", total.into()),
+    ];
     match (total, shows_challenges) {
         (0, _) => String::new(),
         (_, true) => text(session.page.lang, "learn-challenges-summary", &args),
@@ -101,7 +105,8 @@ fn search_results(session: &Session, current: Option<CourseStep>) -> Vec<LearnLi
     if search::asks_for_course(lang, lessons) {
         return vec![links::course(session)];
     }
-    let steps = search::steps(lessons).into_iter().filter_map(|at| links::step(session, at, current));
+    let steps =
+        search::steps(lessons).into_iter().filter_map(|at| links::step(session, at, current));
     steps
         .chain(search::lessons(lang, lessons).into_iter().map(|it| links::lesson(session, it)))
         .collect()

@@ -72,8 +72,7 @@ fn keyword_score(lesson: &Lesson, query: &str) -> usize {
 pub(crate) fn lessons(lang: Lang, lessons: &Lessons) -> Vec<&Lesson> {
     let query = &lessons.search_text;
     // A server error is recognised by its code, whichever slot and address follow.
-    let codes: Vec<&str> =
-        query.split_whitespace().filter(|word| ANSWERS.contains(word)).collect();
+    let codes: Vec<&str> = query.split_whitespace().filter(|word| ANSWERS.contains(word)).collect();
     let query = query.trim().to_lowercase();
     if query.is_empty() {
         return Vec::new();

@@ -17,14 +17,17 @@ pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHea
     let (lang, challenge) = (session.page.lang, lesson.challenge.as_ref()?);
     let challenges = session.lessons.challenges();
     let position = match challenges.iter().position(|it| it.id == lesson.source_id()) {
-        Some(index) => {
-            text(lang, "play-position", &[("nth", (index + 1).into()), ("of", challenges.len().into())])
-        }
+        Some(index) => text(
+            lang,
+            "play-position",
+            &[("nth", (index + 1).into()), ("of", challenges.len().into())],
+        ),
         None => word(lang, "play-challenge"),
     };
     let name = |id, key: &str| text(lang, id, &[("key", key.into())]);
-    let step = steps::position(session)
-        .map(|(nth, total)| text(lang, "lesson-step", &[("nth", nth.into()), ("of", total.into())]));
+    let step = steps::position(session).map(|(nth, total)| {
+        text(lang, "lesson-step", &[("nth", nth.into()), ("of", total.into())])
+    });
     let kind = [name("play-kind", challenge.kind.key()), name("play-level", challenge.level.key())];
     let listed = session.lessons.listed().find(|it| it.1.id == lesson.source_id());
     let mechanism = listed.map_or_else(
@@ -41,7 +44,8 @@ pub(super) fn heading(session: &Session, lesson: &Lesson) -> Option<ChallengeHea
 /// Whether the open task has been solved before. Until then par is hidden, because it can give the solution away.
 pub(crate) fn knows_par(session: &Session) -> bool {
     let (lessons, state) = (&session.lessons, session.lesson_state());
-    let earlier_best = lessons.open_lesson().and_then(|it| lessons.results().best(it.0.source_id()));
+    let earlier_best =
+        lessons.open_lesson().and_then(|it| lessons.results().best(it.0.source_id()));
     earlier_best.is_some() || state.solved_score().or(state.best_score()).is_some()
 }
 
@@ -84,5 +88,8 @@ pub(super) fn mistake(session: &Session, part: &Part) -> Option<Rich> {
         Some(text(lang, "play-broken-rule", &[("rule", exercise.rules[index].0.as_str().into())]))
     };
     let part_text = state.mistakes().first().map(|it| (*it).to_owned());
-    Some(interpolate(session, &part_text.or_else(broken_rule).unwrap_or_else(|| word(lang, "play-over-budget"))))
+    Some(interpolate(
+        session,
+        &part_text.or_else(broken_rule).unwrap_or_else(|| word(lang, "play-over-budget")),
+    ))
 }

@@ -94,7 +94,9 @@ fn of_layout(lang: Lang, run: &Run, change: NodeLine) -> Option<Vec<String>> {
             format!("{rebalance} --cluster-weight {}=0", id_placeholder(&node)),
             format!("redis-cli --cluster del-node {contact} {}", id_placeholder(&node)),
         ],
-        NodeLine::Replicate { master, .. } => vec![format!("CLUSTER REPLICATE {}", id_placeholder(&master))],
+        NodeLine::Replicate { master, .. } => {
+            vec![format!("CLUSTER REPLICATE {}", id_placeholder(&master))]
+        }
         NodeLine::MoveSlots { first, last, to, .. } if first == last => vec![
             format!("CLUSTER SETSLOT {first} IMPORTING {}", word(lang, "play-source-id")),
             format!("CLUSTER SETSLOT {first} MIGRATING {}", id_placeholder(&to)),

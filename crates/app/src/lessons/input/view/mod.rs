@@ -126,13 +126,15 @@ fn exchanges(lang: Lang, open: OpenForm<'_>) -> Vec<Exchange> {
             && open.form.commands.iter().any(|name| it.command[0].eq_ignore_ascii_case(name))
     };
     let operations = || open.run.world().history().operations().rev();
-    let form_operations = || operations().take_while(|it| since < Some(it.started_at)).filter(is_form_command);
+    let form_operations =
+        || operations().take_while(|it| since < Some(it.started_at)).filter(is_form_command);
     // If a command went to every node, show the reply of a node that is in the diagram.
     let keyless = form_operations().next().filter(|it| it.slot().is_none());
     let first_shown = form_operations()
         .take_while(|it| keyless.is_some_and(|last| last.command == it.command))
         .position(|it| it.node().is_none_or(|ix| open.view.includes(&open.run.name_of(ix))));
-    let latest: Vec<_> = form_operations().skip(first_shown.unwrap_or(0)).take(MAX_EXCHANGES).collect();
+    let latest: Vec<_> =
+        form_operations().skip(first_shown.unwrap_or(0)).take(MAX_EXCHANGES).collect();
     let connecting = || (word(lang, "input-connecting"), false);
     if let Some((host, port)) = dialed_address(open, latest.first().map(|it| it.client)) {
         let command = format!("redis-cli -h {host} -p {port}");

@@ -127,7 +127,8 @@ impl TourText<'_> {
     fn still_holds(&self, goal: Goal) -> bool {
         let availability = self.run.world().availability();
         let is_fully_up = availability.up() == u32::from(Slot::COUNT);
-        let running = self.masters().into_iter().filter(|ix| !availability.cut_off.contains(ix)).count();
+        let running =
+            self.masters().into_iter().filter(|ix| !availability.cut_off.contains(ix)).count();
         let running_and_total = (running, availability.owners().len());
         match goal {
             Goal::LoseMachine => running_and_total.0 < running_and_total.1,
@@ -240,15 +241,22 @@ impl TourText<'_> {
     }
     /// The master that a step names and its button acts on: that of the learner's key, or else the first.
     fn master(&self) -> Option<ContainerIx> {
-        let (masters, key_owner) = (self.masters(), lab_tours::key(self.run).and_then(|(_, key_owner)| key_owner));
+        let (masters, key_owner) =
+            (self.masters(), lab_tours::key(self.run).and_then(|(_, key_owner)| key_owner));
         key_owner.filter(|key_owner| masters.contains(key_owner)).or(masters.first().copied())
     }
     /// The machine with the most masters: after a failover one may have two.
     fn machine(&self) -> Vec<ContainerIx> {
         let masters = self.masters();
         let servers_beside = |ix: &ContainerIx| self.run.servers_on_same_host(*ix);
-        let master_count = |ix: &ContainerIx| servers_beside(ix).iter().filter(|ix| masters.contains(ix)).count();
+        let master_count =
+            |ix: &ContainerIx| servers_beside(ix).iter().filter(|ix| masters.contains(ix)).count();
         // Reverse the order, because `max_by_key` returns the last maximum and the first is wanted.
-        masters.iter().rev().max_by_key(|ix| master_count(ix)).map(servers_beside).unwrap_or_default()
+        masters
+            .iter()
+            .rev()
+            .max_by_key(|ix| master_count(ix))
+            .map(servers_beside)
+            .unwrap_or_default()
     }
 }

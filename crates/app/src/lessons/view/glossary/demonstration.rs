@@ -146,7 +146,8 @@ fn masters(run: &Run) -> impl Iterator<Item = ContainerIx> {
     let has_slots =
         |node: &Node| !node.cluster().me().is_replica() && !node.cluster().me().slots().is_empty();
     run.shown_servers().iter().copied().filter(move |&ix| {
-        run.world().state(ix) == ContainerState::Running && run.world().node(ix).is_some_and(has_slots)
+        run.world().state(ix) == ContainerState::Running
+            && run.world().node(ix).is_some_and(has_slots)
     })
 }
 

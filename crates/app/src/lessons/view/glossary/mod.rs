@@ -249,8 +249,9 @@ fn current_value(session: &Session, term: &Term) -> Option<String> {
         ("full-coverage", false) => "term-here-covers-not",
         _ => return None,
     };
-    let timeout =
-        with_narrator(session, run, |narrator| narrator.exact_duration(config.cluster_node_timeout));
+    let timeout = with_narrator(session, run, |narrator| {
+        narrator.exact_duration(config.cluster_node_timeout)
+    });
     Some(text(session.page.lang, id, &[("timeout", timeout.into())]))
 }
 

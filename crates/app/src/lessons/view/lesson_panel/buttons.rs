@@ -27,7 +27,8 @@ impl PanelBuilder<'_> {
         self.active.part + 1 == self.lesson.parts.len() && !self.is_in_course()
     }
     fn has_seen_hand_in(&self) -> bool {
-        self.session.open_attempt().is_some_and(|attempt| attempt.was_at_end) && !self.is_in_course()
+        self.session.open_attempt().is_some_and(|attempt| attempt.was_at_end)
+            && !self.is_in_course()
     }
 
     fn next(&self) -> Button {
@@ -90,9 +91,9 @@ impl PanelBuilder<'_> {
             self.step_button(id, LessonsMessage::Hint)
         });
         let mut goals_and_rules = exercise.goals.iter().chain(&exercise.rules);
-        let has_failed = self
-            .session
-            .with_check_context(|context| goals_and_rules.any(|(_, it)| checks::needs_restart(it, context)));
+        let has_failed = self.session.with_check_context(|context| {
+            goals_and_rules.any(|(_, it)| checks::needs_restart(it, context))
+        });
         // A mistake has its own button, which undoes only that.
         if has_failed == Some(true) && !self.session.lesson_state().has_mistake()
             || self.active.error.is_some()

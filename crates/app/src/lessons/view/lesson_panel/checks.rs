@@ -78,16 +78,18 @@ fn describe(lang: Lang, check: &Expression, context: &CheckContext<'_>) -> Strin
                 if is_calculation(predicate) || predicate.result_name.is_some() =>
             {
                 // The other side of a key's value is often the answer that the student has to find.
-                let reads_key = a
-                    .subexpressions()
-                    .iter()
-                    .any(|it| matches!(it, Expression::Call(function, _) if function.name == "value"));
+                let reads_key = a.subexpressions().iter().any(
+                    |it| matches!(it, Expression::Call(function, _) if function.name == "value"),
+                );
                 let other = (!reads_key).then_some(b);
                 joined([a].into_iter().chain(other).map(|it| describe(lang, it, context)))
             }
-            Expression::Call(..) => {
-                describe_call(lang, a, context, target(&a.value(context), orders, &b.value(context)))
-            }
+            Expression::Call(..) => describe_call(
+                lang,
+                a,
+                context,
+                target(&a.value(context), orders, &b.value(context)),
+            ),
             Expression::Literal(_) => describe(lang, b, context),
             _ => describe(lang, a, context),
         },
@@ -160,7 +162,8 @@ fn fact(
         let id = if target.is_some() { "progress-count-of" } else { "progress-count" };
         let last = target.unwrap_or(count);
         let counts = [("n", count.to_string().into()), ("of", last.to_string().into())];
-        message_args.extend([("count", text(lang, id, &counts).into()), ("n", last.unsigned_abs().into())]);
+        message_args
+            .extend([("count", text(lang, id, &counts).into()), ("n", last.unsigned_abs().into())]);
     }
     text(lang, &format!("progress-of-{}", predicate.name.replace('_', "-")), &message_args)
 }

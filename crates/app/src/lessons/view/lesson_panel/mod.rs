@@ -61,8 +61,11 @@ fn for_learner(builder: &PanelBuilder<'_>) -> Option<LessonPartView> {
     {
         before.insert(0, BlockView::Text(Rich::from_markup(&builder.translate("lesson-anew"))));
     }
-    let mut after =
-        if is_finished { after.pieces(&part.after_task, active.follow_up_answer) } else { Vec::new() };
+    let mut after = if is_finished {
+        after.pieces(&part.after_task, active.follow_up_answer)
+    } else {
+        Vec::new()
+    };
     prose::label_buttons(&mut after, &mut labels);
     if !session.lessons.shows_follow_up() && part.rule.is_none() {
         moments::append_evidence(&mut after, &body);
@@ -171,25 +174,26 @@ impl PanelBuilder<'_> {
     }
     fn parts(&self) -> Vec<PartMark> {
         let (parts, passed) = (self.lesson.parts.iter().enumerate(), self.session.parts_passed());
-        parts.map(|(nth, part)| {
-            let is_current = nth == self.active.part;
-            let is_visited = nth < passed && !is_current;
-            let is_skipped = is_visited && self.session.has_skipped(nth);
-            let title = part.title.as_str();
-            PartMark {
-                title: if is_skipped {
-                    text(self.lang, "lesson-part-skipped", &[("title", title.into())])
-                } else {
-                    title.to_owned()
-                },
-                is_current,
-                is_visited,
-                is_skipped,
-                message: (nth <= passed && !is_current)
-                    .then_some(Message::Lessons(LessonsMessage::GoToPart(nth))),
-            }
-        })
-        .collect()
+        parts
+            .map(|(nth, part)| {
+                let is_current = nth == self.active.part;
+                let is_visited = nth < passed && !is_current;
+                let is_skipped = is_visited && self.session.has_skipped(nth);
+                let title = part.title.as_str();
+                PartMark {
+                    title: if is_skipped {
+                        text(self.lang, "lesson-part-skipped", &[("title", title.into())])
+                    } else {
+                        title.to_owned()
+                    },
+                    is_current,
+                    is_visited,
+                    is_skipped,
+                    message: (nth <= passed && !is_current)
+                        .then_some(Message::Lessons(LessonsMessage::GoToPart(nth))),
+                }
+            })
+            .collect()
     }
 
     fn choice(&self, choice: Option<usize>, fallback_id: &str) -> Rich {
@@ -236,7 +240,10 @@ impl PanelBuilder<'_> {
         // The course and the challenges say in their own words what is missing.
         let has_figures = !solved && self.part.rule.is_none() && self.lesson.challenge.is_none();
         let check = |holds_id: &'static str, fails_id: &'static str| {
-            move |((text, expression), holds): (&(String, slotlab_what_if::checks::Expression), bool)| {
+            move |((text, expression), holds): (
+                &(String, slotlab_what_if::checks::Expression),
+                bool,
+            )| {
                 CheckView {
                     text: self.rich(text),
                     holds,
@@ -287,7 +294,8 @@ impl PanelBuilder<'_> {
 
     /// The first other part whose exercise was left unsolved.
     fn skipped_part(&self) -> Option<usize> {
-        let mut passed_parts = (0..self.session.parts_passed()).filter(|nth| *nth != self.active.part);
+        let mut passed_parts =
+            (0..self.session.parts_passed()).filter(|nth| *nth != self.active.part);
         passed_parts.find(|nth| self.session.has_skipped(*nth))
     }
     /// Whether no new part remains: this is the last part, or a solved exercise that the learner returned to from the

@@ -27,17 +27,19 @@ pub(super) fn last(
     count: usize,
 ) -> (Vec<MomentLink>, String) {
     let Some(run) = &session.run else { return Default::default() };
-    let until_end = moments::of(session.lesson_state(), prediction).into_iter().filter(|it| it.0 <= end);
+    let until_end =
+        moments::of(session.lesson_state(), prediction).into_iter().filter(|it| it.0 <= end);
     let mut rows: Vec<(Time, String, bool)> = with_narrator(session, run, |narrator| {
-        until_end.map(|(at, moment)| match moment {
-            RunMoment::Chapter(story, index) => {
-                (at, narrator.chapter(&story, &story.chapters[index]).title, false)
-            }
-            RunMoment::Command(text) => {
-                (at, text.lines().map(strip_ansi).collect::<Vec<_>>().join("\n"), true)
-            }
-        })
-        .collect()
+        until_end
+            .map(|(at, moment)| match moment {
+                RunMoment::Chapter(story, index) => {
+                    (at, narrator.chapter(&story, &story.chapters[index]).title, false)
+                }
+                RunMoment::Command(text) => {
+                    (at, text.lines().map(strip_ansi).collect::<Vec<_>>().join("\n"), true)
+                }
+            })
+            .collect()
     });
     rows.dedup();
     let extra = rows.len().saturating_sub(count);

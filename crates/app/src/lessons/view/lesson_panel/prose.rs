@@ -70,7 +70,10 @@ impl Prose<'_> {
         let line = |line: &LessonLine| {
             let (description, is_clickable) = super::line(self.session.page.lang, line);
             let description = submit_label(self.session, line).unwrap_or(description);
-            (description, is_clickable.then(|| Message::Lessons(LessonsMessage::RunLine(line.clone()))))
+            (
+                description,
+                is_clickable.then(|| Message::Lessons(LessonsMessage::RunLine(line.clone()))),
+            )
         };
         BlockView::Commands(lines.iter().map(line).collect())
     }

@@ -115,8 +115,10 @@ impl PanelBuilder<'_> {
     }
 
     fn prediction(&self) -> Option<AnsweredQuestion> {
-        let (Task::Predict(predict), PartPhase::Watching(prediction_run) | PartPhase::Watched(prediction_run)) =
-            (&self.part.task, self.active.phase)
+        let (
+            Task::Predict(predict),
+            PartPhase::Watching(prediction_run) | PartPhase::Watched(prediction_run),
+        ) = (&self.part.task, self.active.phase)
         else {
             return None;
         };

@@ -45,7 +45,8 @@ pub(super) fn draw(cluster: &LiveCluster<'_>) -> Diagram {
 
 fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief {
     let (lang, member) = (cluster.frame.lang, &cluster.members.0[observer]);
-    let without_detail = |class, id: &str| Belief { class, word: word(lang, id), detail: String::new() };
+    let without_detail =
+        |class, id: &str| Belief { class, word: word(lang, id), detail: String::new() };
     let Some(node) = cluster.run.world().node(member.ix) else {
         return without_detail("none", "beliefs-no-view");
     };
@@ -69,7 +70,9 @@ fn belief(cluster: &LiveCluster<'_>, observer: usize, subject: usize) -> Belief 
             word: "PFAIL".into(),
             detail: text(lang, "beliefs-of-quorum", &args),
         },
-        _ if observer == subject => Belief { detail: role, ..without_detail("own", "beliefs-itself") },
+        _ if observer == subject => {
+            Belief { detail: role, ..without_detail("own", "beliefs-itself") }
+        }
         _ => Belief { detail: role, ..without_detail("ok", "beliefs-ok") },
     };
     match cluster.facts.of_entry(member.ix, line.id) {
@@ -144,7 +147,9 @@ fn matrix(cluster: &LiveCluster<'_>) -> Diagram {
             ));
         }
         mark.note.clear();
-        diagram.targets.push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), disc_size));
+        diagram
+            .targets
+            .push(mark.target(at(MARGIN + name_width / 2.0, y + height / 2.0), disc_size));
     }
     let bottom = HEADER_HEIGHT + height * count as f64;
     let (timeline, end) = failure_timeline::draw(cluster, (left, right), bottom + 12.0)
@@ -243,7 +248,10 @@ fn summary(cluster: &LiveCluster<'_>) -> Diagram {
             .iter()
             .map(|&(node, tally)| vec![cluster.members.0[node].name.clone(), describe(tally)]);
         let table = frame.table("beliefs-title", &["column-node", "table-state"], rows.collect());
-        return Diagram { tables: vec![Table { caption: healthy_text, ..table }], ..Diagram::default() };
+        return Diagram {
+            tables: vec![Table { caption: healthy_text, ..table }],
+            ..Diagram::default()
+        };
     }
     let size = (frame.width, HEADER_HEIGHT + ROW * suspects.len() as f64);
     let mut diagram = Diagram {
@@ -261,7 +269,12 @@ fn summary(cluster: &LiveCluster<'_>) -> Diagram {
             .zip(tally.0)
             .filter(|it| 0 < it.1)
         {
-            diagram.shapes.push(rounded(class, at(x, y + 20.0), (width_per_node * count as f64, 14.0), 3.0));
+            diagram.shapes.push(rounded(
+                class,
+                at(x, y + 20.0),
+                (width_per_node * count as f64, 14.0),
+                3.0,
+            ));
             x += width_per_node * count as f64;
         }
         mark.note.clear();

@@ -142,7 +142,8 @@ pub(super) fn rows(run: &Run, is_large: bool) -> (Vec<Row<'_>>, bool) {
 /// Returns an entry and its chain of causes. A FAIL has several: the node's own suspicion and the reports it received.
 pub(super) fn causes(run: &Run, entry: &Entry, rows: &[Row<'_>]) -> Vec<EntryId> {
     let source_of = |id: NodeId| run.world().container_of_any_id(id).map(EntrySource::Container);
-    let chain = std::iter::successors(Some(entry), |entry| find_cause(run.log(), entry, &source_of));
+    let chain =
+        std::iter::successors(Some(entry), |entry| find_cause(run.log(), entry, &source_of));
     let chain: Vec<&Entry> = chain.take(MAX_CAUSES).collect();
     let counts_for =
         |report: &Entry, fail: &Entry| match (report.server_event(), fail.server_event()) {

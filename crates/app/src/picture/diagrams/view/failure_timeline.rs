@@ -29,8 +29,11 @@ pub(super) fn draw(
     let is_unreachable = |node: &usize| {
         !members[*node].is_responsive() || cluster.service.cut_off.contains(&members[*node].ix)
     };
-    let (subject, id) =
-        cluster.selected.into_iter().chain((0..members.len()).filter(is_unreachable)).find_map(suspected)?;
+    let (subject, id) = cluster
+        .selected
+        .into_iter()
+        .chain((0..members.len()).filter(is_unreachable))
+        .find_map(suspected)?;
     let rows: Vec<_> = (0..members.len())
         .filter_map(|node| Some((node, flag_times(cluster, node, id)?)))
         .collect();

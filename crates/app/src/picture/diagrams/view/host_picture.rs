@@ -75,8 +75,10 @@ impl Grid {
     /// The layout, and the width of a host with its gap. Labels are beside the nodes where both width and height allow it.
     fn layout(&self, frame: Frame) -> (HostLayout, f64) {
         let hosts = self.hosts.len().max(1);
-        let node_width = self.nodes.iter().map(|it| it.mark.width(DISC.0 + 6.0)).fold(0.0, f64::max);
-        let column = ((frame.width - MARGIN + GAP / 2.0) / hosts as f64).max(node_width + GAP + 4.0);
+        let node_width =
+            self.nodes.iter().map(|it| it.mark.width(DISC.0 + 6.0)).fold(0.0, f64::max);
+        let column =
+            ((frame.width - MARGIN + GAP / 2.0) / hosts as f64).max(node_width + GAP + 4.0);
         if self.has_role_rows {
             let per_row = (((column - GAP) / (node_width + 2.0)) as usize).max(1);
             return (HostLayout { hosts, is_compact: true, per_row }, column);
@@ -84,7 +86,9 @@ impl Grid {
         let beside_layout = HostLayout { hosts, is_compact: false, per_row: 1 };
         let cells: Vec<_> = self.nodes.iter().map(|it| (it.host, it.row)).collect();
         let is_wide = !is_compact(column, 1) && 2.0 * node_width + 100.0 <= column;
-        if is_wide && beside_layout.place(&cells).1 as f64 * (DISC.0 + LINE) <= frame.height - HEADER {
+        if is_wide
+            && beside_layout.place(&cells).1 as f64 * (DISC.0 + LINE) <= frame.height - HEADER
+        {
             return (beside_layout, column);
         }
         let label = |it: &GridNode| width(&it.detail, Typeface::Small).max(node_width);
@@ -243,7 +247,13 @@ impl Grid {
 
     /// Draws a link between two nodes. It curves around any node or label in between, since a line through a node would
     /// look like chained replication.
-    fn link(&self, kind: Link, ends: [usize; 2], positions: &[NodePosition], disc: f64) -> Vec<Shape> {
+    fn link(
+        &self,
+        kind: Link,
+        ends: [usize; 2],
+        positions: &[NodePosition],
+        disc: f64,
+    ) -> Vec<Shape> {
         let [from, to] = ends.map(|it| positions[it].center);
         let is_between = |position: &NodePosition| {
             let it = position.center;

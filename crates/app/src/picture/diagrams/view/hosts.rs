@@ -153,8 +153,8 @@ pub(super) fn grid(cluster: &LiveCluster<'_>, hosts: &[Host], is_editable: bool)
     let node = |index: usize| {
         let member = &cluster.members.0[index];
         let link = |master: usize| {
-            let is_up =
-                member.is_link_up && !blocked_links.stops_replication(cluster.members, index, master);
+            let is_up = member.is_link_up
+                && !blocked_links.stops_replication(cluster.members, index, master);
             (master, if is_up { Link::Replicating } else { Link::Broken })
         };
         let (mut mark, link) = (cluster.mark(index), cluster.members.master_of(member).map(link));

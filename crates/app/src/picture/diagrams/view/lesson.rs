@@ -146,7 +146,8 @@ fn slot_map(cluster: &LiveCluster, named_slots: &[NamedSlot]) -> Diagram {
     let side = grid.cell * f64::from(SLOTS_PER_ROW);
     let mut layout = LabelLayout::new(grid.origin.x + side + MARGIN, diagram.size.1);
     for named_slot in named_slots {
-        let [column, row] = [named_slot.slot.number() % SLOTS_PER_ROW, named_slot.slot.number() / SLOTS_PER_ROW];
+        let [column, row] =
+            [named_slot.slot.number() % SLOTS_PER_ROW, named_slot.slot.number() / SLOTS_PER_ROW];
         let [x, y] = [column, row].map(|index| grid.cell * (f64::from(index) + 0.5));
         let center = at(grid.origin.x + x, grid.origin.y + y);
         let mut shapes = vec![pill("cursor", center, 12.0, 12.0)];

@@ -47,10 +47,12 @@ fn hide(frame: Frame, grid: &mut Grid, part: &PartView) {
         part.includes(&node.mark.name)
             && !(part.hides(Detail::Replicas) && node.mark.role == "replica")
     };
-    let shown_indexes: Vec<usize> = (0..grid.nodes.len()).filter(|it| is_shown(&grid.nodes[*it])).collect();
+    let shown_indexes: Vec<usize> =
+        (0..grid.nodes.len()).filter(|it| is_shown(&grid.nodes[*it])).collect();
     grid.nodes.retain(is_shown);
     for node in &mut grid.nodes {
-        node.link = node.link.and_then(|(to, kind)| Some((shown_indexes.binary_search(&to).ok()?, kind)));
+        node.link =
+            node.link.and_then(|(to, kind)| Some((shown_indexes.binary_search(&to).ok()?, kind)));
         let id = match node.mark.role {
             _ if part.hides(Detail::Roles) => "picture-server",
             "replica" if part.hides(Detail::Replication) => "role-replica",

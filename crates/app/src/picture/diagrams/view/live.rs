@@ -57,7 +57,10 @@ impl<'a> LiveCluster<'a> {
         let shard = |(node, member): (usize, &Member)| {
             let master = members.master_of(member);
             let is_hidden = master.is_some() && part.hides(Detail::Replication);
-            master.and_then(|master| shard_of_node[master]).or(shard_of_node[node]).filter(|_| !is_hidden)
+            master
+                .and_then(|master| shard_of_node[master])
+                .or(shard_of_node[node])
+                .filter(|_| !is_hidden)
         };
         LiveCluster {
             frame,

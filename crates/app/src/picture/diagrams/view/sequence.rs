@@ -77,7 +77,8 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
     let (rows, is_truncated) = events::rows(run, MAX_DETAILED_NODES < cluster.len());
     let selected_row = rows.iter().find(|row| Some(row[0].id) == selected);
     let mut migrations = migration_rows::rows(frame.lang, run, events::MAX_ROWS);
-    migrations.retain(|row| !is_truncated || rows.first().is_none_or(|first| first[0].at <= row.at));
+    migrations
+        .retain(|row| !is_truncated || rows.first().is_none_or(|first| first[0].at <= row.at));
     let mut items: Vec<Item<'_>> =
         rows.iter().map(Item::Events).chain(migrations.iter().map(Item::Migration)).collect();
     items.arrange_by(|item| (item.at(), item.order()));
@@ -109,7 +110,9 @@ pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Option<EntryId>) -> Diag
             text(frame.lang, "sequence-selected", &[("event", sentence(cluster, row).into())])
         }
         None if items.is_empty() => word(frame.lang, "sequence-empty"),
-        None if is_truncated => text(frame.lang, "sequence-hint-cut", &[("count", rows.len().into())]),
+        None if is_truncated => {
+            text(frame.lang, "sequence-hint-cut", &[("count", rows.len().into())])
+        }
         None => word(frame.lang, "sequence-hint"),
     };
     let seek = |row: &Row<'_>| {
@@ -221,8 +224,11 @@ impl<'a> Lanes<'a> {
             nodes.iter().map(|node| cluster.mark(*node).width(DISC) + 6.0).fold(0.0, f64::max);
         let free_width = cluster.frame.width - TIME_COLUMN_WIDTH;
         let step_beside_text = (free_width - MIN_SENTENCE_WIDTH) / count;
-        let step =
-            if min_step + 16.0 <= step_beside_text { step_beside_text.min(88.0) } else { (free_width / count).max(min_step) };
+        let step = if min_step + 16.0 <= step_beside_text {
+            step_beside_text.min(88.0)
+        } else {
+            (free_width / count).max(min_step)
+        };
         let right = TIME_COLUMN_WIDTH + step * count;
         Lanes { cluster, nodes, step, right, width: right.max(cluster.frame.width) }
     }
@@ -241,7 +247,12 @@ impl<'a> Lanes<'a> {
         self.lane_x(self.nodes.iter().position(is_this_node).unwrap_or(self.nodes.len()))
     }
 
-    fn picture(&self, items: &[Item<'_>], rows: &[Row<'_>], selected_row: Option<&Row<'_>>) -> Diagram {
+    fn picture(
+        &self,
+        items: &[Item<'_>],
+        rows: &[Row<'_>],
+        selected_row: Option<&Row<'_>>,
+    ) -> Diagram {
         let lang = self.cluster.frame.lang;
         let causes = selected_row.map(|row| events::causes(self.cluster.run, row[0], rows));
         let height = if self.has_sentence_beside() { 32.0 } else { 46.0 };
@@ -260,7 +271,8 @@ impl<'a> Lanes<'a> {
                 Item::Events(row) => {
                     let is_cause =
                         causes.as_ref().map(|ids| row.iter().any(|entry| ids.contains(&entry.id)));
-                    let is_pressed = selected_row.is_some_and(|selected_row| selected_row[0].id == row[0].id);
+                    let is_pressed =
+                        selected_row.is_some_and(|selected_row| selected_row[0].id == row[0].id);
                     self.row((row, before.replace(row)), (y, height), is_cause, is_pressed)
                 }
                 Item::Migration(row) => self.migration_row(row, y, height),

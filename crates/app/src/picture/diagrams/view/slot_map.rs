@@ -201,7 +201,8 @@ fn owner_label(frame: Frame, grid: &SlotGrid, range: &SlotRange) -> Vec<Shape> {
 
 fn legend(frame: Frame, x: f64, max_count: usize) -> Vec<Shape> {
     let keys = |shade: usize| {
-        let (low, high) = (max_count * shade / SHADES.len() + 1, max_count * (shade + 1) / SHADES.len());
+        let (low, high) =
+            (max_count * shade / SHADES.len() + 1, max_count * (shade + 1) / SHADES.len());
         let range = if low < high { format!("{low}–{high}") } else { low.to_string() };
         let description =
             text(frame.lang, "slots-keys", &[("range", range.into()), ("count", high.into())]);
@@ -210,7 +211,10 @@ fn legend(frame: Frame, x: f64, max_count: usize) -> Vec<Shape> {
     let legend_entry = |class: &str, id: &str| (class.to_owned(), word(frame.lang, id));
     let mut entries = vec![legend_entry("tint sh-none", "slots-no-keys")];
     entries.extend((0..SHADES.len()).filter_map(keys));
-    entries.extend([legend_entry("hatched", "slots-not-served"), legend_entry("open-slot", "slots-open")]);
+    entries.extend([
+        legend_entry("hatched", "slots-not-served"),
+        legend_entry("open-slot", "slots-open"),
+    ]);
     let entry = |(nth, (class, description)): (usize, (String, String))| {
         let y = 6.0 + 22.0 * nth as f64;
         [

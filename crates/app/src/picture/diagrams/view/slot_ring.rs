@@ -65,8 +65,9 @@ impl SlotRing<'_> {
         }
         for (mark, center) in masters() {
             let candidates = around(center, mark.width(disc) / 2.0 + 3.0, ring.center);
-            let placed =
-                self.label_text(frame, mark).and_then(|text_lines| layout.place(&text_lines, &candidates));
+            let placed = self
+                .label_text(frame, mark)
+                .and_then(|text_lines| layout.place(&text_lines, &candidates));
             shapes.extend(placed.iter().flat_map(label_shapes));
             targets.push(Target { node: Some(mark.name.clone()), ..mark.target(center, disc) });
         }
@@ -74,7 +75,8 @@ impl SlotRing<'_> {
         if self.ranges.iter().all(|range| range.owner.is_none()) {
             lines.push(LabelLine::new(word(frame.lang, "hash-unassigned"), Typeface::Small, "sec"));
         }
-        let center_position = LabelPosition { at: ring.center, anchor: Anchor::Middle, anchor_y: 0.5 };
+        let center_position =
+            LabelPosition { at: ring.center, anchor: Anchor::Middle, anchor_y: 0.5 };
         let title = layout.place(&LabelText::new(lines).without_overlap(), &[center_position]);
         shapes.extend(title.iter().flat_map(label_shapes));
         Diagram { size: (frame.width, frame.height), shapes, targets, ..Diagram::default() }

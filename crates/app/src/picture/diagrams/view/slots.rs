@@ -13,7 +13,11 @@ use slotlab_ui_protocol::view::diagram::Diagram;
 const MAX_NAMED_KEYS: usize = 2;
 
 /// Draws the view. If `list_counts` is given, these per-slot counts of a key list are shown instead of the stored keys.
-pub(super) fn draw(cluster: &LiveCluster<'_>, selected: Slot, list_counts: Option<&[usize]>) -> Diagram {
+pub(super) fn draw(
+    cluster: &LiveCluster<'_>,
+    selected: Slot,
+    list_counts: Option<&[usize]>,
+) -> Diagram {
     let map = SlotMap { selected: selected.number(), ..map(cluster, list_counts) };
     let mut diagram = map.draw(cluster.frame);
     if list_counts.is_some() {

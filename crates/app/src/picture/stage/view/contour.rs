@@ -62,8 +62,10 @@ pub(crate) fn lines(grid: Grid, field: &dyn Fn(Point) -> Option<f64>) -> Vec<Vec
 fn trace(mut neighbours: BTreeMap<Edge, Vec<Edge>>) -> Vec<Vec<Edge>> {
     let mut lines = Vec::new();
     for only_open_lines in [true, false] {
-        while let Some(start) =
-            neighbours.iter().find(|(_, to)| !only_open_lines || to.len() == 1).map(|(edge, _)| *edge)
+        while let Some(start) = neighbours
+            .iter()
+            .find(|(_, to)| !only_open_lines || to.len() == 1)
+            .map(|(edge, _)| *edge)
         {
             let mut line = vec![start];
             let mut current = start;

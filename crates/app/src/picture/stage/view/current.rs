@@ -31,8 +31,11 @@ pub(crate) fn draw(
     let current = session.current_client(run);
     let availability = service_on_ring(run, &current);
     let shards = slot_owners::shard_numbers(run, members, &availability);
-    let roles =
-        &lesson_ring::roles(session, members, current_roles::of(run, members, &availability, &shards));
+    let roles = &lesson_ring::roles(
+        session,
+        members,
+        current_roles::of(run, members, &availability, &shards),
+    );
     // A figure needs the upper corners for the masters' labels, unless a pin's label needs the sides.
     let mut layout = if session.embed.figure.is_some() && session.controls.pins.selected().is_none()
     {

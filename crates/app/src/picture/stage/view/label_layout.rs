@@ -84,8 +84,11 @@ impl LabelLayout {
             Obstacle::Text(_) => None,
         };
         let discs = || self.obstacles.iter().filter_map(gaps_to);
-        let Some((_, own_gaps)) = discs().find(|(at, _)| at.distance(disc_at) < 1.0) else { return true };
-        let is_own_nearer = |other: [f64; 2]| own_gaps[0] < other[0] && own_gaps[1] < other[1] + SLACK;
+        let Some((_, own_gaps)) = discs().find(|(at, _)| at.distance(disc_at) < 1.0) else {
+            return true;
+        };
+        let is_own_nearer =
+            |other: [f64; 2]| own_gaps[0] < other[0] && own_gaps[1] < other[1] + SLACK;
         discs().all(|(at, other)| at.distance(disc_at) < 1.0 || is_own_nearer(other))
     }
     /// The leader line from a label to the disc at `disc_at`, if it is long enough to be visible.
@@ -98,7 +101,8 @@ impl LabelLayout {
         })?;
         let nearest_point = area.nearest(disc_at);
         let length = nearest_point.distance(disc_at);
-        (radius + SEEN < length).then(|| (nearest_point, disc_at.lerp(nearest_point, radius / length)))
+        (radius + SEEN < length)
+            .then(|| (nearest_point, disc_at.lerp(nearest_point, radius / length)))
     }
     /// Whether the area is free and also touches no line and not the ring.
     pub fn is_clear(&self, area: &Area) -> bool {
@@ -297,8 +301,9 @@ impl LabelText {
         };
         let y = position.at.y - text_height * position.anchor_y;
         let within = |at: f64, room: f64| at.min(room - LABEL_MARGIN - 0.5).max(LABEL_MARGIN + 0.5);
-        let (x, y) =
-            self.bounds.map_or((x, y), |it| (within(x, it.0 - text_width), within(y, it.1 - text_height)));
+        let (x, y) = self
+            .bounds
+            .map_or((x, y), |it| (within(x, it.0 - text_width), within(y, it.1 - text_height)));
         Area { x, y, width: text_width, height: text_height }
     }
     fn at(&self, area: Area, anchor: Anchor) -> Label {

@@ -27,8 +27,10 @@ pub(crate) fn client(session: &Session, layout: &Layout) -> ClientSign {
         return ClientSign { tooltip, ..client };
     };
     let outputs = until(run.index().terminals(), log.len()).iter().rev();
-    let after = outputs.map(|&log_index| &log[log_index]).take_while(|entry| log[log_index].id < entry.id);
-    let reply = after.filter_map(|entry| last_printed_line(entry, EntrySource::Client(client_id))).next();
+    let after =
+        outputs.map(|&log_index| &log[log_index]).take_while(|entry| log[log_index].id < entry.id);
+    let reply =
+        after.filter_map(|entry| last_printed_line(entry, EntrySource::Client(client_id))).next();
     let args = [("line", line.into()), ("reply", reply.unwrap_or_default().into())];
     ClientSign { tooltip: text(lang, "client-asked", &args), ..client }
 }
@@ -38,7 +40,9 @@ fn typed_lines(run: &Run) -> impl Iterator<Item = (usize, ClientId, &str)> {
     let log = run.log();
     let log_indices = until(run.index().typed(), log.len()).iter().rev();
     log_indices.filter_map(|&log_index| match &log[log_index].kind {
-        EntryKind::Action(Action::Type { client, line }) => Some((log_index, *client, line.as_str())),
+        EntryKind::Action(Action::Type { client, line }) => {
+            Some((log_index, *client, line.as_str()))
+        }
         _ => None,
     })
 }
@@ -62,8 +66,9 @@ fn typed_operations(run: &Run) -> impl Iterator<Item = &Operation> {
     let lines: Vec<_> = typed_lines(run).take(LAST_COMMANDS).collect();
     let first = lines.last().map(|(log_index, ..)| run.log()[*log_index].id);
     let operations = run.world().history().operations().rev();
-    operations.take_while(move |it| first.is_some_and(|first| first <= it.after))
-        .filter(move |it| !it.is_auxiliary && lines.iter().any(|(_, client_id, _)| *client_id == it.client))
+    operations.take_while(move |it| first.is_some_and(|first| first <= it.after)).filter(
+        move |it| !it.is_auxiliary && lines.iter().any(|(_, client_id, _)| *client_id == it.client),
+    )
 }
 
 /// The keys of recent commands up to `until` that a client can still find, with their slots, for display on the ring. A
@@ -74,7 +79,8 @@ pub(crate) fn pinned_keys(run: &Run, until: Time) -> Vec<(String, u16)> {
         let slot = Slot::of(key.as_bytes());
         let owner = availability.of(slot).owner.and_then(|owner| world.node(owner));
         owner.is_none_or(|owner| {
-            let is_migrating = owner.cluster().all_migrating().any(|(migrating_slot, _)| migrating_slot == slot);
+            let is_migrating =
+                owner.cluster().all_migrating().any(|(migrating_slot, _)| migrating_slot == slot);
             is_migrating || owner.keyspace().get(key.as_bytes()).is_some()
         })
     };
@@ -104,8 +110,9 @@ pub(crate) fn writes_since(run: &Run, since: Time, keys: &[String]) -> bool {
 
 /// Whether a typed write to this key was lost since a moment.
 pub(crate) fn lost_a_write_to(run: &Run, key: &str, since: Time) -> bool {
-    typed_operations(run)
-        .any(|it| Some(since) <= it.lost_at() && it.keys().iter().any(|written_key| written_key == key))
+    typed_operations(run).any(|it| {
+        Some(since) <= it.lost_at() && it.keys().iter().any(|written_key| written_key == key)
+    })
 }
 
 fn key_exists(run: &Run, key: &str) -> bool {
@@ -116,7 +123,11 @@ fn was_stored(operation: &Operation) -> bool {
     operation.outcome == Outcome::Acknowledged && 0 < operation.times_applied()
 }
 
-fn keys(run: &Run, until: Time, predicate: impl Fn(&str, &Operation) -> bool) -> Vec<(String, u16)> {
+fn keys(
+    run: &Run,
+    until: Time,
+    predicate: impl Fn(&str, &Operation) -> bool,
+) -> Vec<(String, u16)> {
     let mut keys: Vec<(String, u16)> = Vec::new();
     for operation in typed_operations(run).filter(|it| it.started_at <= until).take(LAST_COMMANDS) {
         for key in operation.keys().iter().filter_map(|key| str::from_utf8(key).ok()) {

@@ -89,7 +89,8 @@ impl<'a> Placement<'a> {
         let representative_of = |node: usize| {
             if density == Density::Ticks { roles[node].representative(node) } else { node }
         };
-        let mut angles = node_angles::assign_angles(roles, &|node| representative_of(node) == node, is_low);
+        let mut angles =
+            node_angles::assign_angles(roles, &|node| representative_of(node) == node, is_low);
         // A position that a node has left stays empty, because a node there would be mistaken for the one that left.
         let mut vacated = Vec::new();
         for &(node, to) in moved {
@@ -129,7 +130,11 @@ impl<'a> Placement<'a> {
         let within_labels = (width / 2.0 - beside).min(height / 2.0 - above);
         // A small stage gives up margin to keep the ring readable.
         let small_stage_radius = (height * 0.43).min(width * 0.36).min(READABLE_RADIUS);
-        (height * 0.4).min(width * 0.31).max(small_stage_radius).min(within_labels).clamp(24.0, MAX_RING_RADIUS)
+        (height * 0.4)
+            .min(width * 0.31)
+            .max(small_stage_radius)
+            .min(within_labels)
+            .clamp(24.0, MAX_RING_RADIUS)
     }
 
     fn ring(&self, radius: f64) -> Ring {
@@ -359,8 +364,10 @@ impl Layout {
         /// The maximum number of replicas in a row.
         const SIDE_BY_SIDE: usize = 5;
         let Some(&master) = self.representative.get(server) else { return self };
-        let is_hidden_replica = |index: &usize| *index != master && self.representative[*index] == master;
-        let replicas: Vec<usize> = (0..self.representative.len()).filter(is_hidden_replica).collect();
+        let is_hidden_replica =
+            |index: &usize| *index != master && self.representative[*index] == master;
+        let replicas: Vec<usize> =
+            (0..self.representative.len()).filter(is_hidden_replica).collect();
         let (ring, disc) = (self.ring, self.positions[master]);
         let radius = (ring.radius * 0.16).clamp(SMALL_RADIUS, PORT_RADIUS);
         for (row, replicas) in replicas.chunks(SIDE_BY_SIDE).enumerate() {

@@ -114,9 +114,8 @@ fn partition(
         if from_is_inside { (from, true, rule.both_ways) } else { (to, rule.both_ways, true) };
     let has_client = match servers.iter().position(|it| Place::Container(*it) == client) {
         Some(server) => Some(inside[server]),
-        None => {
-            (rule.from.has(client) != rule.to.has(client)).then(|| rule.from.has(client) == from_is_inside)
-        }
+        None => (rule.from.has(client) != rule.to.has(client))
+            .then(|| rule.from.has(client) == from_is_inside),
     };
     (0 < count(&inside)).then_some(Partition {
         inside,
@@ -147,14 +146,17 @@ fn draw_pair_rule(
     let center_of = |index: usize| scene.layout.positions[index].center;
     let pairs = from.iter().flat_map(|&a| to.iter().map(move |&b| (a, b)));
     let pairs: Vec<(usize, usize)> = pairs.filter(|(a, b)| a != b).take(MAX_PAIRS).collect();
-    let halfway: Vec<Point> = pairs.iter().map(|&(a, b)| center_of(a).lerp(center_of(b), 0.5)).collect();
+    let halfway: Vec<Point> =
+        pairs.iter().map(|&(a, b)| center_of(a).lerp(center_of(b), 0.5)).collect();
     let line = |&(a, b): &(usize, usize)| format!("M{}L{}", center_of(a).svg(), center_of(b).svg());
     let path = pairs.iter().map(line).collect();
     pairs.iter().for_each(|&(a, b)| label_layout.avoid(center_of(a), center_of(b)));
     let middle = halfway.first().copied().unwrap_or(scene.layout.ring.center);
-    let effect_text = effect_label(scene, effect)
-        .map(|effect_text| LabelText::new(vec![LabelLine::new(effect_text, Typeface::SmallBold, "")]));
-    let labels = effect_text.and_then(|effect_text| label_layout.place(&effect_text, &beside(middle, 10.0)));
+    let effect_text = effect_label(scene, effect).map(|effect_text| {
+        LabelText::new(vec![LabelLine::new(effect_text, Typeface::SmallBold, "")])
+    });
+    let labels =
+        effect_text.and_then(|effect_text| label_layout.place(&effect_text, &beside(middle, 10.0)));
     PartitionLine {
         path,
         lines: Vec::new(),
@@ -214,8 +216,9 @@ fn wall(
             .filter(|it| *it < scene.layout.positions.len())
             .unwrap_or(node)
     };
-    let is_surrounded =
-        |node: usize| partitions.iter().all(|it| it.inside[drawn_as(node)] == it.surrounds_inside());
+    let is_surrounded = |node: usize| {
+        partitions.iter().all(|it| it.inside[drawn_as(node)] == it.surrounds_inside())
+    };
     let surrounded: Vec<bool> = (0..partition.inside.len()).map(is_surrounded).collect();
     let client = partition.has_client.map(|_| client_sign::radius(scene.client) + 6.0);
     let boundary = PartitionBoundary::new(scene.layout, &surrounded, client, scene.size);
@@ -253,7 +256,8 @@ fn signs(
     let mut positions = sign_positions(scene, boundary);
     if let Some(effect_text) = effect_label(scene, partition.effect) {
         let label = LabelText::new(vec![LabelLine::new(effect_text, Typeface::SmallBold, "")]);
-        wall.labels.extend(positions.find_map(|(at, _)| label_layout.place(&label, &beside(at, 10.0))));
+        wall.labels
+            .extend(positions.find_map(|(at, _)| label_layout.place(&label, &beside(at, 10.0))));
         return;
     }
     for (is_blocked, outward, ids) in [
@@ -276,7 +280,8 @@ fn signs(
         }
         label_layout.avoid(start, end);
         let tone = if is_blocked { "bad" } else { "" };
-        let line = LabelLine::new(word(lang, ids[usize::from(is_blocked)]), Typeface::SmallBold, tone);
+        let line =
+            LabelLine::new(word(lang, ids[usize::from(is_blocked)]), Typeface::SmallBold, tone);
         wall.labels.extend(label_layout.place(&LabelText::new(vec![line]), &beside(inner, 6.0)));
     }
 }
@@ -291,7 +296,8 @@ fn sign_positions(
         (boundary.sign_clearance(), boundary.lines.first().map_or(&[][..], Vec::as_slice));
     let ring = scene.layout.ring;
     let is_clear = |at: &Point| {
-        let is_far_from = |disc: &DiscPosition| disc.radius + half * 0.8 < disc.center.distance(*at);
+        let is_far_from =
+            |disc: &DiscPosition| disc.radius + half * 0.8 < disc.center.distance(*at);
         let off = (ring.center.distance(*at) - ring.radius).abs();
         scene.layout.positions.iter().all(is_far_from) && ring.band_width / 2.0 + 12.0 < off
     };

@@ -130,7 +130,9 @@ impl<'a> Subject<'a> {
     fn is_syncing(&self) -> bool {
         let master = self.scene.members.master_of(self.member);
         let is_responsive_at = |at: usize| self.scene.members.0[at].is_responsive();
-        !self.member.is_link_up && self.member.is_responsive() && master.is_some_and(is_responsive_at)
+        !self.member.is_link_up
+            && self.member.is_responsive()
+            && master.is_some_and(is_responsive_at)
     }
 
     fn marks(&self, radius: f64) -> Vec<DiscMark> {
@@ -160,8 +162,10 @@ impl<'a> Subject<'a> {
         if self.is_behind_draft() {
             marks.push(DiscMark::BehindPartition);
         }
-        if let Some(selection) =
-            self.scene.slot_selection.filter(|selection| selection.targets.contains(&self.member.ix))
+        if let Some(selection) = self
+            .scene
+            .slot_selection
+            .filter(|selection| selection.targets.contains(&self.member.ix))
         {
             marks.push(DiscMark::DropTarget(selection.drop_target == Some(self.member.ix)));
         }
@@ -170,7 +174,12 @@ impl<'a> Subject<'a> {
             let degrees_per_vote = 360.0 / f64::from(needed);
             for vote in 0..needed {
                 let from = -90.0 + f64::from(vote) * degrees_per_vote + 4.0;
-                let path = geometry::arc(Point::default(), radius + 8.0, from, from + degrees_per_vote - 8.0);
+                let path = geometry::arc(
+                    Point::default(),
+                    radius + 8.0,
+                    from,
+                    from + degrees_per_vote - 8.0,
+                );
                 marks.push(DiscMark::Vote(path, vote < candidate.votes));
             }
         }
@@ -180,7 +189,8 @@ impl<'a> Subject<'a> {
     fn aria_label(&self) -> String {
         let lang = self.scene.lang;
         let master = self.scene.members.master_of(self.member);
-        let master_name = master.map(|index| self.scene.members.0[index].name.clone()).unwrap_or_default();
+        let master_name =
+            master.map(|index| self.scene.members.0[index].name.clone()).unwrap_or_default();
         let args = [
             ("name", Arg::from(self.member.name.as_str())),
             ("slots", u64::from(self.slots).into()),

@@ -49,7 +49,8 @@ pub(crate) fn assign_angles(
     let unassigned: Vec<usize> =
         (0..roles.len()).filter(|&node| roles[node] == FutureRole::Unassigned).collect();
     let mut taken: Vec<usize> = masters.iter().map(|&(_, node)| node).collect();
-    let replicas = |node: &usize| has_own_disc(*node) && matches!(roles[*node], FutureRole::ReplicaOf(_));
+    let replicas =
+        |node: &usize| has_own_disc(*node) && matches!(roles[*node], FutureRole::ReplicaOf(_));
     taken.extend((0..roles.len()).filter(replicas));
     let mut unplaced: Vec<usize> = Vec::new();
     if masters.is_empty() {
@@ -75,7 +76,8 @@ fn turn_to_sides(roles: &[FutureRole], node_angles: &mut [NodeAngle]) {
     let height = |angle: f64| angle.to_radians().cos().abs();
     for (node, role) in roles.iter().enumerate() {
         if let FutureRole::ReplicaOf(master) = *role
-            && let (NodeAngle::Ring(axis), NodeAngle::Outside(angle)) = (node_angles[master], node_angles[node])
+            && let (NodeAngle::Ring(axis), NodeAngle::Outside(angle)) =
+                (node_angles[master], node_angles[node])
         {
             let mirrored = (2.0 * axis - angle).rem_euclid(360.0);
             if height(mirrored) + 0.1 < height(angle) && is_free(mirrored, node_angles) {
@@ -109,7 +111,8 @@ fn masters(roles: &[FutureRole]) -> Vec<(f64, usize)> {
         }
         FutureRole::ReplicaOf(_) | FutureRole::Unassigned | FutureRole::AddedLater => None,
     };
-    let mut masters: Vec<(f64, usize)> = roles.iter().enumerate().filter_map(angle_and_node).collect();
+    let mut masters: Vec<(f64, usize)> =
+        roles.iter().enumerate().filter_map(angle_and_node).collect();
     masters.arrange(|a, b| a.0.total_cmp(&b.0));
     let count = masters.len();
     if count < 2 {
@@ -185,7 +188,9 @@ fn free_angle(others: &[NodeAngle]) -> f64 {
         nearest - if steepness < 0.78 { 0.0 } else { 40.0 * steepness }
     };
     let angles = (0..120).map(|n| f64::from(n) * 3.0);
-    angles.max_by(|&a, &b| clearance(a).total_cmp(&clearance(b)).then(b.total_cmp(&a))).unwrap_or(90.0)
+    angles
+        .max_by(|&a, &b| clearance(a).total_cmp(&clearance(b)).then(b.total_cmp(&a)))
+        .unwrap_or(90.0)
 }
 
 #[cfg(test)]

@@ -92,8 +92,10 @@ impl<'a> NodeFacts<'a> {
     pub(super) fn published(&self, ix: ContainerIx) -> Option<String> {
         let counters = self.run.world().node(ix)?.cluster().counters();
         let kinds = [MessageKind::Publish, MessageKind::PublishShard];
-        let sent_label = kinds.iter().any(|it| 0 < counters.sent(*it)).then_some("picture-published");
-        let received_label = kinds.iter().any(|it| 0 < counters.received(*it)).then_some("picture-received");
+        let sent_label =
+            kinds.iter().any(|it| 0 < counters.sent(*it)).then_some("picture-published");
+        let received_label =
+            kinds.iter().any(|it| 0 < counters.received(*it)).then_some("picture-received");
         sent_label.or(received_label).map(|id| word(self.lang, id))
     }
 

@@ -76,7 +76,9 @@ fn notable_nodes(source: &LabelSource<'_>) -> Vec<usize> {
         masters_first.filter(|node| !members[*node].is_responsive() || scene.is_cut_off(*node));
     let (representatives, mut chosen) = (&scene.layout.representative, Vec::<usize>::new());
     for node in selected.into_iter().chain(failed).chain(source.fullest) {
-        if chosen.len() < limit && chosen.iter().all(|it| representatives[*it] != representatives[node]) {
+        if chosen.len() < limit
+            && chosen.iter().all(|it| representatives[*it] != representatives[node])
+        {
             chosen.push(node);
         }
     }
@@ -103,8 +105,9 @@ impl NodeLabel<'_> {
         let full_badge = text.badge.clone().filter(|_| self.density == Density::Named);
         let short_badge = text.badge.as_ref().and_then(LabelText::shorter);
         // On a narrow stage, the flag is the label's second line.
-        let badge =
-            full_badge.filter(|_| !is_narrow((self.stage.width, self.stage.height))).and_then(|full_badge| {
+        let badge = full_badge
+            .filter(|_| !is_narrow((self.stage.width, self.stage.height)))
+            .and_then(|full_badge| {
                 [full_badge]
                     .into_iter()
                     .chain(short_badge.clone())
@@ -138,7 +141,8 @@ impl NodeLabel<'_> {
         });
         // A lesson's text refers to its fact, so that may stand inside the ring.
         let label = label.or_else(|| {
-            let content = LabelText::pill(text.fact.clone()?.text, "plain", "").beside(self.disc.at);
+            let content =
+                LabelText::pill(text.fact.clone()?.text, "plain", "").beside(self.disc.at);
             layout.place(
                 &content,
                 &around(self.disc.at, self.disc.outer_radius() + 6.0, self.stage.ring.center),
@@ -197,11 +201,14 @@ impl NodeLabel<'_> {
                 .iter()
                 .map(|it| gaps(it))
                 .fold((f64::MAX, f64::MAX), |a, b| (a.0.min(b.0), a.1.min(b.1)));
-            let mut others =
-                discs.iter().filter(|it| own_discs.iter().all(|own_discs| own_discs.ix != it.ix)).map(gaps);
+            let mut others = discs
+                .iter()
+                .filter(|it| own_discs.iter().all(|own_discs| own_discs.ix != it.ix))
+                .map(gaps);
             ring.radius + ring.band_width / 2.0 + 2.0 < area.distance(ring.center)
                 && (is_tick
-                    || others.all(|it| own_gaps.0 + MARGINS.0 < it.0 && own_gaps.1 < it.1 + MARGINS.1))
+                    || others
+                        .all(|it| own_gaps.0 + MARGINS.0 < it.0 && own_gaps.1 < it.1 + MARGINS.1))
         };
         let is_healthy = self.text.state.is_none() && self.text.badge.is_none();
         let content = if is_healthy && self.disc.typeface.is_some() {
@@ -264,10 +271,8 @@ fn below_or_above(badge: Area, node: Point) -> [LabelPosition; 2] {
     } else {
         (badge.x + badge.width, Anchor::End)
     };
-    [(badge.y + badge.height + 3.5, 0.0), (badge.y - 3.5, 1.0)].map(|(y, anchor_share)| LabelPosition {
-        at: Point { x, y },
-        anchor,
-        anchor_y: anchor_share,
+    [(badge.y + badge.height + 3.5, 0.0), (badge.y - 3.5, 1.0)].map(|(y, anchor_share)| {
+        LabelPosition { at: Point { x, y }, anchor, anchor_y: anchor_share }
     })
 }
 

@@ -199,8 +199,11 @@ impl LabelSource<'_> {
     /// The message id and the tone of what is unusual about a node.
     fn state(&self, node: usize, details: &NodeDetails) -> Option<(&'static str, &'static str)> {
         let (scene, member) = (self.scene, &self.scene.members.0[node]);
-        let status =
-            self.slot_ranges.iter().find(|range| range.owner == Some(node)).map(|range| range.answer);
+        let status = self
+            .slot_ranges
+            .iter()
+            .find(|range| range.owner == Some(node))
+            .map(|range| range.answer);
         let can_reach = |master: usize| {
             scene.members.0[master].is_responsive() && !scene.is_link_blocked(node, master)
         };

@@ -47,7 +47,8 @@ impl PacketRouter<'_> {
         let others = [3.0, 6.0, -2.0, 0.0, -5.0, 10.0]
             .map(|pull| Chord::new(from, to, middle.lerp(self.center, pull)));
         let mut paths = [direct].into_iter().chain(others).map(|chord| self.along_walls(chord));
-        paths.find(|path| self.crossings(path) <= self.walls.len())
+        paths
+            .find(|path| self.crossings(path) <= self.walls.len())
             .unwrap_or_else(|| self.along_walls(direct))
     }
 

@@ -59,7 +59,8 @@ impl<'a> PartitionBoundary<'a> {
         let mut lines = contour::lines(grid, &|at| outline.field_at(at));
         // A gap between two arms that has no node in it separates nothing.
         lines.retain(|line| {
-            2 < line.len() && layout.positions.iter().any(|position| surrounds(line, position.center))
+            2 < line.len()
+                && layout.positions.iter().any(|position| surrounds(line, position.center))
                 || surrounds(line, layout.ring.center) && client.is_some()
         });
         lines.arrange_by(|line| std::cmp::Reverse(line.len()));
@@ -144,7 +145,10 @@ fn corridors(layout: &Layout, inside: &[bool], has_client: bool) -> Vec<Segment>
     for (_, (a, b), segments) in candidates {
         let (one, other) = (components[a], components[b]);
         if one != other {
-            components.iter_mut().filter(|component| **component == one).for_each(|component| *component = other);
+            components
+                .iter_mut()
+                .filter(|component| **component == one)
+                .for_each(|component| *component = other);
             chosen.extend(segments);
         }
     }
@@ -164,7 +168,9 @@ fn shortest_corridor(
 ) -> Option<Vec<Segment>> {
     let clearance = (ring.radius * 0.07).clamp(8.0, 16.0);
     let free = |segment: &Segment| {
-        others.iter().all(|position| position.radius + clearance < distance_to_segment(*segment, position.center))
+        others.iter().all(|position| {
+            position.radius + clearance < distance_to_segment(*segment, position.center)
+        })
     };
     let around = (0..12).map(|hour| ring.center.polar(f64::from(hour) * 30.0, ring.radius * 0.6));
     let bent = around.chain([ring.center]).map(|bend| vec![(from, bend), (bend, to)]);

@@ -73,7 +73,8 @@ pub(crate) fn unreachable_master_links(
     masters.dedup();
     let link_to = |(node, tooltip_id): (usize, &str)| {
         let position = scene.layout.positions[node];
-        let from = scene.client.at.step_to(position.center, client_sign::radius(scene.client) + 4.0);
+        let from =
+            scene.client.at.step_to(position.center, client_sign::radius(scene.client) + 4.0);
         let to = position.center.step_to(from, position.radius + 8.0);
         let cut = from.lerp(to, 0.5);
         let args = [("who", Arg::from(scene.members.0[node].name.as_str()))];
@@ -101,9 +102,12 @@ pub(crate) fn master_lines(scene: &Scene<'_>, ranges: &[OwnedSlots]) -> Vec<Slot
     let ring = &scene.layout.ring;
     let connector_of = |(node, position): (usize, &DiscPosition)| {
         let own_ranges = || ranges.iter().filter(|range| range.owner == Some(node));
-        let is_at_node =
-            |range: &OwnedSlots| (angle_of(range.first)..=angle_of(range.last + 1)).contains(&position.angle);
-        if (position.on_ring && own_ranges().any(is_at_node)) || scene.layout.representative[node] != node {
+        let is_at_node = |range: &OwnedSlots| {
+            (angle_of(range.first)..=angle_of(range.last + 1)).contains(&position.angle)
+        };
+        if (position.on_ring && own_ranges().any(is_at_node))
+            || scene.layout.representative[node] != node
+        {
             return None;
         }
         let foot = |range: &OwnedSlots| {
@@ -114,8 +118,9 @@ pub(crate) fn master_lines(scene: &Scene<'_>, ranges: &[OwnedSlots]) -> Vec<Slot
             let off = if position.on_ring { 0.0 } else { ring.band_width / 2.0 - 1.0 };
             ring.center.polar(angle, ring.radius + off)
         };
-        let by_distance =
-            |a: &Point, b: &Point| a.distance(position.center).total_cmp(&b.distance(position.center));
+        let by_distance = |a: &Point, b: &Point| {
+            a.distance(position.center).total_cmp(&b.distance(position.center))
+        };
         let foot = own_ranges().map(foot).min_by(by_distance)?;
         let start = position.center.step_to(foot, position.radius - 1.0);
         let is_too_long = ring.replica_offset * 2.2 < start.distance(foot);

@@ -114,7 +114,10 @@ fn description(scene: &Scene<'_>, range: &OwnedSlots, service: ArcService) -> St
 }
 
 /// The arcs of the migrating slots, and labels that name their targets where there is room.
-fn migration_arcs(scene: &Scene<'_>, label_layout: &mut LabelLayout) -> (Vec<MigrationArc>, Vec<Label>) {
+fn migration_arcs(
+    scene: &Scene<'_>,
+    label_layout: &mut LabelLayout,
+) -> (Vec<MigrationArc>, Vec<Label>) {
     let ring = &scene.layout.ring;
     let mut labels = Vec::new();
     let mut arc_of = |range: &MigratingRange| {
@@ -169,9 +172,9 @@ pub(crate) fn label_slots(source: &LabelSource<'_>, stage: &mut Stage, layout: &
             first => first.to_string(),
         };
         let words = LabelText::new(vec![LabelLine::new(number, Typeface::Small, "mut")]);
-        stage
-            .labels
-            .extend(layout.place(&words.without_overlap(), &boundary_positions(source, range.first)));
+        stage.labels.extend(
+            layout.place(&words.without_overlap(), &boundary_positions(source, range.first)),
+        );
     }
 }
 
@@ -201,7 +204,8 @@ fn unassigned_range(
     /// From the band to the text along it, in pixels.
     const OFF: f64 = 7.0;
     let (ring, class) = (&scene.layout.ring, "t12 mono mut mid");
-    let args = [("first", Arg::from(u64::from(range.first))), ("last", u64::from(range.last).into())];
+    let args =
+        [("first", Arg::from(u64::from(range.first))), ("last", u64::from(range.last).into())];
     let text = text(scene.lang, "arc-unassigned", &args);
     let (from, to) = (angle_of(range.first), angle_of(range.last + 1));
     let radius = ring.radius + ring.band_width / 2.0 + OFF + Typeface::Mono.height() / 2.0;
@@ -211,9 +215,13 @@ fn unassigned_range(
     }
     // Prefer a position between the middle of the range, where a master would sit, and its end.
     let angles = [0.77, 0.23, 0.7, 0.84, 0.3, 0.16, 0.5].map(|share| from + (to - from) * share);
-    let middle =
-        angles.into_iter().map(|at| at.clamp(from + text_degrees / 2.0, to - text_degrees / 2.0)).find(|&at| {
-            text_cells(ring.center, radius, at, text_degrees).iter().all(|piece| label_layout.is_clear(piece))
+    let middle = angles
+        .into_iter()
+        .map(|at| at.clamp(from + text_degrees / 2.0, to - text_degrees / 2.0))
+        .find(|&at| {
+            text_cells(ring.center, radius, at, text_degrees)
+                .iter()
+                .all(|piece| label_layout.is_clear(piece))
         })?;
     let areas = text_cells(ring.center, radius, middle, text_degrees);
     areas.iter().for_each(|area| label_layout.reserve(*area));
@@ -232,7 +240,8 @@ fn text_cells(center: Point, radius: f64, middle: f64, text_degrees: f64) -> Vec
     const SIDE: f64 = 13.0;
     let count = (text_degrees.to_radians() * radius / 10.0).ceil().max(1.0) as u32;
     let piece = |n: u32| {
-        let at = center.polar(middle + text_degrees * (f64::from(n) / f64::from(count) - 0.5), radius);
+        let at =
+            center.polar(middle + text_degrees * (f64::from(n) / f64::from(count) - 0.5), radius);
         Area { x: at.x - SIDE / 2.0, y: at.y - SIDE / 2.0, width: SIDE, height: SIDE }
     };
     (0..=count).map(piece).collect()
@@ -253,7 +262,10 @@ pub(super) fn outside_slot(ring: &Ring, angle: f64) -> Vec<LabelPosition> {
         LabelPosition { at, anchor, anchor_y: (0.5 + cos).clamp(0.0, 1.0) }
     };
     let turns = [0.0, 6.0, -6.0, 12.0, -12.0, 18.0, -18.0, 26.0, -26.0, 34.0, -34.0];
-    turns.into_iter().flat_map(|turn| [7.0, 16.0, 28.0].map(|it| position_at(angle + turn, it))).collect()
+    turns
+        .into_iter()
+        .flat_map(|turn| [7.0, 16.0, 28.0].map(|it| position_at(angle + turn, it)))
+        .collect()
 }
 
 /// Candidate label positions at this angle: inside the ring, shifted up or down, then outside, then farther in.

@@ -131,8 +131,10 @@ impl NamedSlot {
         let place_inside = |layout: &mut LabelLayout| {
             variants.iter().find_map(|it| layout.place_where(it, &positions, &fits))
         };
-        let placed =
-            outside_label.flatten().map(|it| (it, edge)).or_else(|| Some((place_inside(layout)?, target)));
+        let placed = outside_label
+            .flatten()
+            .map(|it| (it, edge))
+            .or_else(|| Some((place_inside(layout)?, target)));
         if let Some((label, target)) = placed {
             let end = label.area.nearest(target);
             layout.avoid(target, end);
@@ -183,8 +185,9 @@ impl NamedSlot {
         let is_inside =
             label.as_ref().is_some_and(|it| it.area.middle().distance(ring.center) < ring.radius);
         let band_edge = if is_inside { -half } else { half };
-        let end: Point =
-            label.as_ref().map_or(point(band_edge), |it| it.area.expanded(2.0).nearest(point(band_edge)));
+        let end: Point = label
+            .as_ref()
+            .map_or(point(band_edge), |it| it.area.expanded(2.0).nearest(point(band_edge)));
         layout.avoid(point(band_edge), end);
         (format!("M{}L{}L{}", point(-band_edge).svg(), point(band_edge).svg(), end.svg()), label)
     }

@@ -27,8 +27,10 @@ pub(super) fn timers(run: &Run, scene: &Scene<'_>) -> Vec<(usize, Timer)> {
     } else {
         all_nodes.clone().collect()
     };
-    let drawn_nodes = all_nodes.filter(|it| !peers.is_empty() && scene.layout.representative[*it] == *it);
-    let timers = drawn_nodes.filter_map(|node| Some((node, timers::of(run, members, node, &peers)?)));
+    let drawn_nodes =
+        all_nodes.filter(|it| !peers.is_empty() && scene.layout.representative[*it] == *it);
+    let timers =
+        drawn_nodes.filter_map(|node| Some((node, timers::of(run, members, node, &peers)?)));
     if is_large {
         timers.max_by_key(|(_, it)| (it.elapsed < it.total, it.elapsed)).into_iter().collect()
     } else {

@@ -15,8 +15,9 @@ pub(crate) fn summary_rows(lang: Lang, run: &Run, story: &Story) -> Vec<(String,
     let downtime = (word(lang, "application-downtime"), wording::downtime(lang, impact.downtime));
     let at_least = if story.has_partial_counts() { "≥ " } else { "" };
     let flags = impact.flags.iter();
-    let flags = flags
-        .map(|it| (wording::flag(lang, "application-flag-row", *it), format!("{at_least}{}", it.1)));
+    let flags = flags.map(|it| {
+        (wording::flag(lang, "application-flag-row", *it), format!("{at_least}{}", it.1))
+    });
     [downtime].into_iter().chain(flags).collect()
 }
 

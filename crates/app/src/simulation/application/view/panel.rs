@@ -107,9 +107,11 @@ pub(crate) fn draw(session: &Session, run: &Run) -> ApplicationView {
     };
     view.notes.extend(skipped.and_then(|(_, actions)| skipped_note(lang, run, actions, 0)));
     if let Some(edited) = session.edited_client() {
-        let run_client = session.client().filter(|run_client| run_client.preset() == edited.preset());
+        let run_client =
+            session.client().filter(|run_client| run_client.preset() == edited.preset());
         let options = edited.preset().options.iter();
-        view.options = options.map(|it| option_row(lang, it, run_client.as_ref(), &edited)).collect();
+        view.options =
+            options.map(|it| option_row(lang, it, run_client.as_ref(), &edited)).collect();
         view.snippet = snippet_view(session, run, &edited);
         // Both runs of a replay are shown, so both clients get their notes.
         for note in session
@@ -190,7 +192,8 @@ fn snippet_view(session: &Session, run: &Run, config: &ClientConfig) -> Option<S
     });
     let is_replay =
         session.simulation.replays.change().is_some_and(|change| change.client().is_some());
-    let status = if variants[index].was_run { "application-was-run" } else { "application-not-run" };
+    let status =
+        if variants[index].was_run { "application-was-run" } else { "application-not-run" };
     Some(SnippetView {
         title: word(lang, if is_replay { "replay-settings" } else { "application-settings" }),
         formats: formats.collect(),

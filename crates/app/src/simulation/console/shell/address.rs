@@ -58,7 +58,9 @@ pub fn server_at(spec: &Spec, from: Place, host: &str, port: u16) -> Option<Cont
     };
     let mut servers = spec.servers().filter(|(ix, server)| {
         let server_namespace = spec.container(*ix).map(|it| it.namespace);
-        server.config.port == port && target_namespace.is_none_or(|target_namespace| server_namespace == Some(target_namespace))
+        server.config.port == port
+            && target_namespace
+                .is_none_or(|target_namespace| server_namespace == Some(target_namespace))
     });
     servers.next().map(|(ix, _)| ix)
 }
@@ -78,8 +80,9 @@ pub(crate) fn may_name(
             .iter()
             .any(|it| it.gateway != ip && it.gateway.octets()[..3] == ip.octets()[..3])
     });
-    let is_on_host =
-        server_namespace.owner.is_none() || spec.networks.is_empty() || forwarded(spec, port).is_some();
+    let is_on_host = server_namespace.owner.is_none()
+        || spec.networks.is_empty()
+        || forwarded(spec, port).is_some();
     let is_gateway = spec.networks.iter().any(|it| it.gateway.to_string() == host);
     let is_machine = is_gateway || !is_container && !is_other_host;
     LOCAL_HOSTS.contains(&host) || matches_host(server_namespace, host) || is_on_host && is_machine

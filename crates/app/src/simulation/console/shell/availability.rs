@@ -64,7 +64,8 @@ pub fn unavailable_since(run: &Run, at: Place, node: ContainerIx, why: NoReplyRe
         }
         _ => run.index().at_least(crate::simulation::run::log_importance::Importance::Major),
     };
-    let mut newest_first = until(candidates, log.len()).iter().rev().map(|&log_index| &log[log_index]);
+    let mut newest_first =
+        until(candidates, log.len()).iter().rev().map(|&log_index| &log[log_index]);
     newest_first.find(|entry| is_cause(&entry.kind)).map_or(run.start(), |entry| entry.at)
 }
 

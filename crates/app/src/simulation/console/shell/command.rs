@@ -256,7 +256,9 @@ pub fn of_words(words: &[String], spec: &Spec, place: Place) -> ConsoleCommand {
         "ls" => ls(place, spec),
         "hostname" => hostname(place, spec),
         "echo" => ConsoleCommand::Output(rest.join(" ") + "\n"),
-        "pwd" => ConsoleCommand::Output(if is_in_container { "/data\n" } else { "/home/slotlab\n" }.into()),
+        "pwd" => ConsoleCommand::Output(
+            if is_in_container { "/data\n" } else { "/home/slotlab\n" }.into(),
+        ),
         "sh" | "bash" => script(rest, spec, place),
         // Programs of the image run there as in a script.
         program if is_in_container && is_program(program) => {

@@ -54,7 +54,8 @@ pub(super) fn is_direct(world: &World, line: &str, at: Place) -> bool {
     let (call, words) = (docker_call(line), without_wrapper(&words));
     let session = world.shell_session(at);
     if let Some(call) = &call {
-        let is_in_project = session.is_none_or(|session| session.folder() == world.project_folder())
+        let is_in_project = session
+            .is_none_or(|session| session.folder() == world.project_folder())
             && world.has_one_project();
         if !call.has_only(&DIRECT_OPTIONS) || call.tool == DockerTool::Compose && !is_in_project {
             return false;

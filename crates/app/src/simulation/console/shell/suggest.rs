@@ -59,7 +59,8 @@ pub fn suggestion(run: &Run, foreground: Foreground, follow: bool) -> Option<Sug
     match foreground {
         Foreground::Cli(client) if may_type(run, foreground) => {
             let at = place_of(run, client);
-            let fallback = connected_server(run, client).and_then(|node| suggest_fallback(run, at, node));
+            let fallback =
+                connected_server(run, client).and_then(|node| suggest_fallback(run, at, node));
             fallback.or_else(|| next_command(run).map(Suggestion::Line))
         }
         Foreground::Cli(client) => {
@@ -107,8 +108,12 @@ pub fn create(run: &Run) -> Option<String> {
     let world = run.world();
     let has_slots =
         |ix: &ContainerIx| world.node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
-    let are_unassigned = run.shown_placement().roles().iter().all(|role| *role == FutureRole::Unassigned);
-    if !are_unassigned || run.shown_servers().iter().any(has_slots) || run.shown_servers().len() < MIN_MASTERS {
+    let are_unassigned =
+        run.shown_placement().roles().iter().all(|role| *role == FutureRole::Unassigned);
+    if !are_unassigned
+        || run.shown_servers().iter().any(has_slots)
+        || run.shown_servers().len() < MIN_MASTERS
+    {
         return None;
     }
     let is_cluster_enabled = run.shown_servers().iter().all(|&ix| match world.spec().container(ix) {
@@ -119,7 +124,8 @@ pub fn create(run: &Run) -> Option<String> {
     });
     let servers = address::cluster_addresses(world.spec()).join(" ");
     let replicas = if run.shown_servers().len() < MIN_SERVERS_FOR_REPLICAS { 0 } else { 1 };
-    is_cluster_enabled.then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
+    is_cluster_enabled
+        .then(|| format!("redis-cli --cluster create {servers} --cluster-replicas {replicas}"))
 }
 
 /// The place where a `redis-cli` runs. Inside a server's container, no network rule blocks it.
@@ -154,8 +160,9 @@ pub(crate) fn exec_line_for_unreachable(
 ) -> Option<String> {
     let (world, spec) = (run.world(), run.world().spec());
     let reason_outside = availability::silence_reason(run, command(spec, node, follow).0, node);
-    let is_blocked = matches!(reason_outside, Some(NoReplyReason::Partitioned | NoReplyReason::Unroutable))
-        && !spec.is_host_only();
+    let is_blocked =
+        matches!(reason_outside, Some(NoReplyReason::Partitioned | NoReplyReason::Unroutable))
+            && !spec.is_host_only();
     let answers_locally = !matches!(world.local_slot_status(node), SlotStatus::Silent(_));
     let port = address::port(spec, node).filter(|_| is_blocked && answers_locally)?;
     let cluster_flag = if follow { "-c " } else { "" };
@@ -166,7 +173,8 @@ pub(crate) fn exec_line_for_unreachable(
 pub(crate) fn reconnect_line(run: &Run, follow: bool) -> Option<String> {
     let (log, spec) = (run.log(), run.world().spec());
     let &typed = until(run.index().typed(), log.len()).last()?;
-    let &last_output = until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
+    let &last_output =
+        until(run.index().terminals(), log.len()).last().filter(|at| typed < **at)?;
     let (EntryKind::Action(Action::Type { .. }), EntryKind::Output(_)) =
         (&log[typed].kind, &log[last_output].kind)
     else {
@@ -325,7 +333,8 @@ fn next_command(run: &Run) -> Option<String> {
     let mut words = line.split_whitespace();
     let (name, key) = (words.next()?.to_lowercase(), words.next()?);
     // Suggest reading a key again once something important has happened.
-    let major_entries = run.index().at_least(crate::simulation::run::log_importance::Importance::Major);
+    let major_entries =
+        run.index().at_least(crate::simulation::run::log_importance::Importance::Major);
     let has_changed = until(major_entries, log.len()).last().is_some_and(|&last| log_index < last);
     (name == "set" || (name == "get" && has_changed)).then(|| format!("get {key}"))
 }

@@ -28,7 +28,9 @@ impl AnsiParser {
         for piece in pieces {
             let end = piece.find(|c: char| c.is_ascii_alphabetic());
             let (sequence, rest) = piece.split_at(end.map_or(piece.len(), |end| end + 1));
-            if let Some(codes) = sequence.strip_prefix('[').and_then(|sequence| sequence.strip_suffix('m')) {
+            if let Some(codes) =
+                sequence.strip_prefix('[').and_then(|sequence| sequence.strip_suffix('m'))
+            {
                 codes.split(';').for_each(|code| self.apply_code(code));
             }
             push(&mut spans, &printable(rest), self.0);

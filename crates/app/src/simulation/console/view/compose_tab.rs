@@ -36,14 +36,17 @@ pub(super) fn lines(session: &Session, run: &Run) -> Vec<ConsoleLine> {
     let mut lines = command_lines(run, run.start(), "docker compose up -d");
     lines.extend(run.warnings().iter().map(|text| line(run, run.start(), text, "out")));
     lines.extend(table(run, &up, columns(session.page.stage_size.0)));
-    let Some(up_ended_at) = up.ended_at().filter(|&up_ended_at| up_ended_at <= now) else { return lines };
+    let Some(up_ended_at) = up.ended_at().filter(|&up_ended_at| up_ended_at <= now) else {
+        return lines;
+    };
     lines.extend(up.error().map(|why| line(run, up_ended_at, why, "bad")));
     let log_filter = session.page.log_container.and_then(|ix| Some((ix, spec.container(ix)?)));
     let service = log_filter.map_or(String::new(), |(_, it)| format!(" {}", it.service));
     lines.extend(command_lines(run, up_ended_at, &format!("docker compose logs -f{service}")));
     let printed = run.index().printed();
     let printed = &printed[..printed.partition_point(|line| line.position < log.len())];
-    let matching = printed.iter().rev().filter(|line| log_filter.is_none_or(|(ix, _)| line.container == ix));
+    let matching =
+        printed.iter().rev().filter(|line| log_filter.is_none_or(|(ix, _)| line.container == ix));
     let last: Vec<&DockerLine> = matching.take(MAX_LINES).collect();
     let width = longest_name(spec);
     // Lines that were logged before `logs -f` started appear when it starts.

@@ -19,7 +19,8 @@ fn name(run: &Run, error: &str) -> Option<String> {
     let shown = service.or_else(|| text_after("No such container: "))?;
     let ix = run.shown_servers().iter().copied().find(|&ix| run.name_of(ix) == shown)?;
     let docker_container = run.world().spec().container(ix)?;
-    let docker_name = if service.is_some() { &docker_container.service } else { &docker_container.name };
+    let docker_name =
+        if service.is_some() { &docker_container.service } else { &docker_container.name };
     // The name may be right and the container removed.
     (docker_name != shown).then(|| format!("{shown} → {docker_name}"))
 }

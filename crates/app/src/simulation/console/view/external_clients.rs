@@ -38,7 +38,8 @@ fn typed(words: &[bytes::Bytes]) -> String {
         if !line.is_empty() {
             line.push(b' ');
         }
-        let needs_no_quotes = |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
+        let needs_no_quotes =
+            |byte: &u8| byte.is_ascii_graphic() && !matches!(byte, b'"' | b'\'' | b'\\');
         if !word.is_empty() && word.iter().all(needs_no_quotes) {
             line.extend_from_slice(word)
         } else {

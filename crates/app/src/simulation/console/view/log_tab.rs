@@ -20,8 +20,10 @@ pub(super) fn lines(lang: Lang, run: &Run) -> Vec<ConsoleLine> {
         let entry = &log[log_index];
         Some(line(run, entry.at, log_sentence::of(lang, run, entry)?, "say"))
     };
-    let mut lines: Vec<ConsoleLine> =
-        indexes[tail_start(indexes.len(), MAX_SENTENCES)..].iter().filter_map(sentence_line).collect();
+    let mut lines: Vec<ConsoleLine> = indexes[tail_start(indexes.len(), MAX_SENTENCES)..]
+        .iter()
+        .filter_map(sentence_line)
+        .collect();
     let calls = outcomes::log_lines(lang, run, MAX_SENTENCES);
     lines.extend(calls.into_iter().map(|(at, text)| line(run, at, text, "say")));
     lines.arrange_by(|line| line.at);

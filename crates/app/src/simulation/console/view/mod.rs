@@ -52,7 +52,11 @@ pub fn draw(session: &Session) -> Console {
     });
     let target = session.console_target();
     let choice = |(position, &ix): (usize, &ContainerIx)| {
-        (ix, run.map(|run| run.shown_name(position).to_owned()).unwrap_or_default(), target == Some(ix))
+        (
+            ix,
+            run.map(|run| run.shown_name(position).to_owned()).unwrap_or_default(),
+            target == Some(ix),
+        )
     };
     let servers = run.map(|run| run.shown_servers()).unwrap_or_default();
     let page = &session.page;

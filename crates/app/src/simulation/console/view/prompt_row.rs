@@ -92,7 +92,8 @@ fn max_reply_lines(session: &Session, lines: &[ConsoleLine]) -> usize {
     // The output of a finished command leaves the row once the user has done something else.
     let is_outdated = |run: &Run| {
         let last_action_at = run.timeline().applied_actions().last().map(|(at, _)| *at);
-        session.prompt_suggestion().is_none() && lines.last().is_some_and(|it| Some(it.at) < last_action_at)
+        session.prompt_suggestion().is_none()
+            && lines.last().is_some_and(|it| Some(it.at) < last_action_at)
     };
     match session.lessons.active.as_ref().and_then(|at| at.part_start()) {
         Some(begin) if lines.iter().all(|line| line.at <= begin.at) => 0,
@@ -273,9 +274,10 @@ fn addresses(session: &Session, run: &Run) -> Option<ConsoleLine> {
     let spec = run.world().spec();
     let has_slots =
         |ix: &_| run.world().node(*ix).is_some_and(|node| 0 < node.cluster().assigned_count());
-    let is_cluster_enabled = spec.containers.iter().any(
-        |it| matches!(&it.program, Program::Server(server) if server.config.cluster_enabled),
-    );
+    let is_cluster_enabled = spec
+        .containers
+        .iter()
+        .any(|it| matches!(&it.program, Program::Server(server) if server.config.cluster_enabled));
     if !is_cluster_enabled || run.shown_servers().iter().any(has_slots) {
         return None;
     }

@@ -15,7 +15,12 @@ use slotlab_common::i18n::{Lang, text, word};
 
 /// The containers' log lines up to the command at `log_index`. If it follows the logs, also those until the next
 /// line is typed.
-pub(super) fn logs(run: &Run, log_index: usize, logs: &Logs, filters: &[Filter]) -> Vec<ConsoleLine> {
+pub(super) fn logs(
+    run: &Run,
+    log_index: usize,
+    logs: &Logs,
+    filters: &[Filter],
+) -> Vec<ConsoleLine> {
     let log = run.log();
     let typed = until(run.index().typed(), log.len());
     let next = typed.iter().find(|&&other| log_index < other).copied();
@@ -59,7 +64,8 @@ pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec
                     let name = command.split(' ').next().unwrap_or_default();
                     let cli_args = suggest::default_server(run)
                         .map(|node| terminal::command(run.world().spec(), node, true).1);
-                    let line = format!("redis-cli {} {command}", cli_args.unwrap_or_default().join(" "));
+                    let line =
+                        format!("redis-cli {} {command}", cli_args.unwrap_or_default().join(" "));
                     let instead = text(lang, "shell-is-redis", &[("line", line.into())]);
                     return vec![format!("{name}: command not found"), instead];
                 }

@@ -227,12 +227,15 @@ impl Screen {
             return;
         }
         let typed = until(run.index().typed(), log_index);
-        let typed_entry = typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.kind {
-            EntryKind::Action(Action::Type { client: typed_to, line }) if *typed_to == client => {
-                Some((entry, line))
-            }
-            _ => None,
-        });
+        let typed_entry =
+            typed.iter().rev().map(|&at| &log[at]).find_map(|entry| match &entry.kind {
+                EntryKind::Action(Action::Type { client: typed_to, line })
+                    if *typed_to == client =>
+                {
+                    Some((entry, line))
+                }
+                _ => None,
+            });
         let Some((typed_entry, line)) = typed_entry else { return };
         self.foreground = Some(client);
         if typed.last().is_some_and(|&last| log[last].id != typed_entry.id) {
@@ -278,7 +281,8 @@ impl Screen {
                 self.lines.extend(description.map(|text| line(run, entry.at, text, "out")));
             }
         }
-        let name_hint = container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
+        let name_hint =
+            container_names::names(lang, run, self.lines.get(from..).unwrap_or_default());
         self.lines.extend(name_hint.map(|text| line(run, entry.at, text, "say")));
     }
 

@@ -140,7 +140,9 @@ impl TranscriptWriter {
             _ => false,
         };
         let is_important = Importance::Major <= importance(entry) && !is_from_typed_line;
-        if let Some(description) = is_important.then(|| log_sentence::of(lang, run, entry)).flatten() {
+        if let Some(description) =
+            is_important.then(|| log_sentence::of(lang, run, entry)).flatten()
+        {
             self.notes.push(ConsoleLine {
                 prompt: NOTE_PREFIX.into(),
                 ..line(run, entry.at, description, "say")

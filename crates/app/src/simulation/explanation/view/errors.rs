@@ -64,11 +64,15 @@ pub(super) fn draw(
             .map_or_else(|| word(lang, "hash-unassigned"), |ix| run.name_of(ix))
     };
     let args = values(lang, run, line, replier, availability_then);
-    let owner_ix = keys.first().and_then(|key| availability_then?.of(Slot::of(key.as_bytes())).owner);
+    let owner_ix =
+        keys.first().and_then(|key| availability_then?.of(Slot::of(key.as_bytes())).owner);
     let master = replier.and_then(|ix| master_of(run.world(), run.world().node(ix)?));
     let is_replica_of_owner = id == "explain-moved" && master.is_some() && master == owner_ix;
-    let mut paragraphs =
-        vec![rich::text(lang, if is_replica_of_owner { "explain-moved-replica" } else { id }, &args)];
+    let mut paragraphs = vec![rich::text(
+        lang,
+        if is_replica_of_owner { "explain-moved-replica" } else { id },
+        &args,
+    )];
     paragraphs.extend(
         replier
             .filter(|_| id == "explain-clusterdown")
@@ -142,7 +146,8 @@ fn values(
     let mut words = line.split([' ', '[', ']']);
     let slot = words.clone().find(|word| word.parse::<u16>().is_ok()).unwrap_or_default();
     let who = replier.map_or_else(|| word(lang, "explain-the-node"), |ix| run.name_of(ix));
-    let unassigned = availability_then.map_or(0, |it| it.count(|status| status == SlotStatus::Unowned));
+    let unassigned =
+        availability_then.map_or(0, |it| it.count(|status| status == SlotStatus::Unowned));
     let needed = node.map_or(0, |it| u64::from(it.config().min_replicas_to_write));
     let replicas = node.map(Node::replication).map_or(0, |it| u64::from(it.good_replicas()));
     [

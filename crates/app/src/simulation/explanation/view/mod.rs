@@ -25,8 +25,8 @@ fn answer(session: &Session, run: &Run, question: &Question) -> Option<Explanati
         Question::Tip(description, at) => {
             let tips_then = session.console.tips.all().filter(|it| it.at == *at);
             // The text tells apart the tips of one moment, but it changes with the language.
-            let found_tip =
-                tips_then.max_by_key(|it| surprise::tip(lang, run, &it.surprise) == *description)?;
+            let found_tip = tips_then
+                .max_by_key(|it| surprise::tip(lang, run, &it.surprise) == *description)?;
             let (mut explanation, lesson) = surprise::draw(lang, run, found_tip);
             explanation.links.extend(lesson.and_then(|it| lesson_link(session, it)));
             return Some(explanation);

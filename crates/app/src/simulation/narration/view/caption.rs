@@ -81,12 +81,17 @@ fn of_log(session: &Session, run: &Run) -> Option<(Time, String)> {
         indexes.map(|&log_index| &log[log_index])
     };
     let is_news = |entry: &&Entry| run.zero() <= entry.at || now < run.zero();
-    let sentence_of = |entry: &Entry| Some((entry.at, log_sentence::of(session.page.lang, run, entry)?));
+    let sentence_of =
+        |entry: &Entry| Some((entry.at, log_sentence::of(session.page.lang, run, entry)?));
     let mut recent: Vec<&Entry> = newest_first(Importance::Minor)
         .take_while(|entry| now.micros_since(entry.at) < MINOR_EVENT_US)
         .collect();
     recent.arrange_by(|entry| std::cmp::Reverse(importance(entry)));
-    let latest = recent.into_iter().chain(newest_first(Importance::Major)).filter(is_news).find_map(sentence_of);
+    let latest = recent
+        .into_iter()
+        .chain(newest_first(Importance::Major))
+        .filter(is_news)
+        .find_map(sentence_of);
     // The commands of a removal would read like a failure.
     let Some((at, node)) = run.removal_since(latest.as_ref().map_or(run.start(), |it| it.0)) else {
         return latest;
@@ -100,9 +105,7 @@ fn urgent_message(session: &Session, run: &Run) -> String {
     let slot_count = u32::from(Slot::COUNT);
     let served_all = samples.iter().any(|(_, sample)| sample.served() == slot_count);
     let serves_reads = || {
-        samples
-            .last()
-            .is_some_and(|(_, it)| it.spans.iter().any(|span| span.status.is_read_only()))
+        samples.last().is_some_and(|(_, it)| it.spans.iter().any(|span| span.status.is_read_only()))
     };
     let id = match samples.last().map(|(_, sample)| sample.up()) {
         _ if lost_a_write(run) => "urgent-lost",

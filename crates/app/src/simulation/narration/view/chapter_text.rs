@@ -89,7 +89,8 @@ pub(crate) fn voters_in(narrator: &Narrator<'_>, story: &Story, kind: ChapterKin
 
 fn voters(narrator: &Narrator<'_>, election: &StoryElection) -> Vec<Voter> {
     let descriptions = narrator.ballots(election).into_iter().zip(&election.masters);
-    descriptions.map(|((name, description), ix)| Voter { name, description, vote: vote(election, *ix) })
+    descriptions
+        .map(|((name, description), ix)| Voter { name, description, vote: vote(election, *ix) })
         .collect()
 }
 

@@ -21,7 +21,8 @@ pub(crate) fn describe_cluster(lang: Lang, run: &Run) -> String {
     let is_formed = 0 < nodes().count() && !has_node_without_cluster(run);
     let replicas = nodes().filter(|node| node.cluster().me().is_replica()).count();
     let (up, all) = (nodes().count(), run.shown_servers().len());
-    let has_stopped = run.world().spec().containers.iter().any(|container| container.starts_stopped);
+    let has_stopped =
+        run.world().spec().containers.iter().any(|container| container.starts_stopped);
     let (id, masters) = match (is_formed, up) {
         _ if has_stopped => ("begins-down", up),
         (_, 0) => ("begins-empty", 0),

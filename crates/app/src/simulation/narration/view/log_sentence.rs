@@ -220,8 +220,8 @@ fn of_clock(lang: Lang, who: &str, change: ClockChange) -> String {
 }
 
 fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
-    if let Some(partition) =
-        NetworkPartition::latest(std::iter::once(rule)).filter(|partition| !partition.cut_off.is_empty())
+    if let Some(partition) = NetworkPartition::latest(std::iter::once(rule))
+        .filter(|partition| !partition.cut_off.is_empty())
     {
         if let (Scope::Pair, [one, other]) = (partition.scope, &partition.cut_off[..]) {
             let effect_name = match partition.effect {
@@ -242,7 +242,11 @@ fn of_rule(lang: Lang, run: &Run, rule: &Rule) -> String {
             CutDirection::Out => "out",
             CutDirection::In => "in",
         };
-        return text(lang, id, &[("who", cut_off_names(run, rule).into()), ("way", direction_name.into())]);
+        return text(
+            lang,
+            id,
+            &[("who", cut_off_names(run, rule).into()), ("way", direction_name.into())],
+        );
     }
     match &rule.from {
         slotlab_engine::sim::PlaceSet::Only(places) => {

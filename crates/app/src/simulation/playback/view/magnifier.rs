@@ -15,7 +15,8 @@ pub fn draw(session: &Session) -> Option<Loupe> {
     let run = session.run.as_ref().filter(|_| !session.is_in_first_tour())?;
     let now = run.world().now();
     let step = session.playback.auto_speed.step()?;
-    let is_in_slow_motion = step.pace == Pace::Packets && now.micros_since(step.at) < SPAN_US && step.at <= now;
+    let is_in_slow_motion =
+        step.pace == Pace::Packets && now.micros_since(step.at) < SPAN_US && step.at <= now;
     if !is_in_slow_motion {
         return None;
     }

@@ -115,7 +115,9 @@ impl Choices<'_> {
                 self.name(&Change::FullCoverage(is_on))
             }
             (_, None) => word(self.lang, "replay-no-application"),
-            (Change::Client(_), Some(original_value)) => wording::client(self.lang, &original_value),
+            (Change::Client(_), Some(original_value)) => {
+                wording::client(self.lang, &original_value)
+            }
             (Change::OtherSide, Some(_)) => {
                 self.side(is_behind_partition(self.original, self.incident))
             }

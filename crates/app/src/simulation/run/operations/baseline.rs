@@ -30,8 +30,11 @@ impl Baseline {
         let mut baseline =
             Baseline { plan, owners: before.owners(), keys_below, modulo_moves: Vec::new() };
         let old_count = baseline.owners.len().max(1);
-        let planned = baseline.plan.as_ref().map_or(old_count, |it| baseline.owners_after(it).len());
-        for new in (planned.min(old_count - 1).max(1)..=planned.max(old_count + 1)).filter(|it| *it != old_count) {
+        let planned =
+            baseline.plan.as_ref().map_or(old_count, |it| baseline.owners_after(it).len());
+        for new in (planned.min(old_count - 1).max(1)..=planned.max(old_count + 1))
+            .filter(|it| *it != old_count)
+        {
             let moved =
                 checksums.iter().map(|it| usize::from(*it)).filter(|it| it % old_count != it % new);
             baseline.modulo_moves.push((new, moved.count()));

@@ -26,7 +26,8 @@ impl Join {
         world: &World,
         program: &Program,
     ) -> Option<Phase> {
-        let Some(joiner) = world.node(ix).map(|node| node.cluster()).filter(|it| 1 < it.known_count())
+        let Some(joiner) =
+            world.node(ix).map(|node| node.cluster()).filter(|it| 1 < it.known_count())
         else {
             return Some(Phase::JoinFailed);
         };
@@ -34,7 +35,8 @@ impl Join {
         let members = || {
             let others =
                 world.nodes().filter(|(other, _)| *other != ix && !cut_off.contains(other));
-            let unpaused = others.filter(|(other, _)| world.state(*other) != ContainerState::Paused);
+            let unpaused =
+                others.filter(|(other, _)| world.state(*other) != ContainerState::Paused);
             unpaused.map(|(_, node)| node.cluster()).filter(|cluster| 0 < cluster.assigned_count())
         };
         self.known_by = members().filter(|it| it.find(&joiner.myself()).is_some()).count();
@@ -44,7 +46,8 @@ impl Join {
             return (knows_all && self.known_by == members().count().max(1))
                 .then_some(Phase::Known);
         }
-        let may_become_replica = program.is_running() && world.now() < self.known_since + ROLE_TIMEOUT;
+        let may_become_replica =
+            program.is_running() && world.now() < self.known_since + ROLE_TIMEOUT;
         match joiner.my_master().and_then(|id| world.container_of_any_id(id)) {
             Some(master) => Some(Phase::JoinedAsReplica(master)),
             None => (!may_become_replica).then_some(Phase::JoinedAsMaster),

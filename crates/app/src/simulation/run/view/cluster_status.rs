@@ -48,8 +48,11 @@ pub(crate) fn for_client(
     run: &Run,
     own_view: Option<&(Obstacle, Viewpoint)>,
 ) -> PillState {
-    let Some((obstacle, Viewpoint { service: availability, .. })) = own_view else { return of(lang, run) };
-    let base_state = describe(lang, run.world(), availability, run.shown_servers(), &|ix| run.name_of(ix));
+    let Some((obstacle, Viewpoint { service: availability, .. })) = own_view else {
+        return of(lang, run);
+    };
+    let base_state =
+        describe(lang, run.world(), availability, run.shown_servers(), &|ix| run.name_of(ix));
     let missing = u32::from(Slot::COUNT) - availability.up();
     if missing == 0 {
         return base_state;
@@ -73,7 +76,8 @@ fn describe(
     name: &dyn Fn(ContainerIx) -> String,
 ) -> PillState {
     let pill = |tone, title: String, detail: String| PillState { tone, title, detail };
-    let count_text = |id: &str, count_text: u32| text(lang, id, &[("count", u64::from(count_text).into())]);
+    let count_text =
+        |id: &str, count_text: u32| text(lang, id, &[("count", u64::from(count_text).into())]);
     let (up_count, held) = (availability.up(), availability.up() - availability.served());
     let silent = availability.count(|status| matches!(status, SlotStatus::Silent(_))) - held;
     let refused = availability.count(|status| matches!(status, SlotStatus::Refused(_)));
@@ -87,7 +91,9 @@ fn describe(
         return pill("pill idle", word(lang, "state-no-cluster"), detail);
     }
     let is_not_up = |status: SlotStatus| !status.is_up();
-    if up_count < slot_count && availability.count(SlotStatus::is_read_only) == slot_count - up_count {
+    if up_count < slot_count
+        && availability.count(SlotStatus::is_read_only) == slot_count - up_count
+    {
         return pill(
             "pill warn",
             count_text("state-read-only", refused),
@@ -134,7 +140,9 @@ fn has_unsynced_replica(run: &Run) -> bool {
 
 /// A container whose `redis-cli` or script has not finished, and may still create the cluster.
 fn pending_job(world: &World) -> Option<ContainerIx> {
-    let is_job = |container_spec: &Container| matches!(container_spec.program, Program::Cli { .. } | Program::Shell(_));
+    let is_job = |container_spec: &Container| {
+        matches!(container_spec.program, Program::Cli { .. } | Program::Shell(_))
+    };
     world.container_ixs().find(|&ix| {
         world.spec().container(ix).is_some_and(is_job)
             && !matches!(world.state(ix), ContainerState::Absent | ContainerState::Exited(_))
@@ -147,7 +155,9 @@ fn is_down(world: &World, ix: ContainerIx) -> bool {
         ContainerState::Exited(_) => true,
         ContainerState::Starting => world.node_id(ix).is_some(),
         // It was already down in the pasted listing.
-        ContainerState::Created => world.spec().container(ix).is_some_and(|container_spec| container_spec.starts_stopped),
+        ContainerState::Created => {
+            world.spec().container(ix).is_some_and(|container_spec| container_spec.starts_stopped)
+        }
         _ => false,
     }
 }

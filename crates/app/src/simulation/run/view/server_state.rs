@@ -333,9 +333,12 @@ fn state(world: &World, ix: ContainerIx) -> ProcessState {
 /// Whether a rule drops all traffic between this container and the rest.
 fn is_isolated(world: &World, ix: ContainerIx) -> bool {
     let here = Place::Container(ix);
-    let is_only_it = |group: &PlaceSet| matches!(group, PlaceSet::Only(places) if *places == [here]);
+    let is_only_it =
+        |group: &PlaceSet| matches!(group, PlaceSet::Only(places) if *places == [here]);
     world.rules().any(|rule| {
-        rule.verdict == RuleEffect::Drop && (is_only_it(&rule.from) || is_only_it(&rule.to)) && rule.both_ways
+        rule.verdict == RuleEffect::Drop
+            && (is_only_it(&rule.from) || is_only_it(&rule.to))
+            && rule.both_ways
     })
 }
 

@@ -76,7 +76,8 @@ pub(crate) fn migrating_ranges(
     }
     let member_index = |ix| members.0.iter().position(|member| member.ix == ix);
     for migration in super::atomic_migrations::all(run).iter().filter(|it| it.ended().is_none()) {
-        let Some((from, to)) = member_index(migration.source).zip(member_index(migration.target)) else {
+        let Some((from, to)) = member_index(migration.source).zip(member_index(migration.target))
+        else {
             continue;
         };
         ranges.extend(migration.job.slots.ranges().into_iter().map(|(first, last)| {

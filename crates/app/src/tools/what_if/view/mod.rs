@@ -134,19 +134,21 @@ fn column(session: &Session) -> WhatIfView {
     }
     status::add(&mut view, session, cluster.as_ref().err(), is_current);
     let has_results = cluster.is_ok() && state.task().and_then(Task::error).is_none();
-    let analysed_cluster = state.analysis().filter(|_| has_results).map(|analysis| match analysis {
-        ToolAnalysis::Report(it) => report::add(&mut view, session, it, is_current),
-        ToolAnalysis::Compare(it) => add_comparison(&mut view, session, it),
-        ToolAnalysis::Search(it) => add_search(&mut view, session, it),
-        ToolAnalysis::Rehearse(it) => rehearsal::add(&mut view, session, it),
-    });
+    let analysed_cluster =
+        state.analysis().filter(|_| has_results).map(|analysis| match analysis {
+            ToolAnalysis::Report(it) => report::add(&mut view, session, it, is_current),
+            ToolAnalysis::Compare(it) => add_comparison(&mut view, session, it),
+            ToolAnalysis::Search(it) => add_search(&mut view, session, it),
+            ToolAnalysis::Rehearse(it) => rehearsal::add(&mut view, session, it),
+        });
     if open_tool != Tool::Search && analysed_cluster.is_some() {
         view.buttons.push(button(lang, "what-if-share-results", WhatIfMessage::Share));
     }
     if let Some(cluster) = analysed_cluster.or(assumed_cluster) {
         add_assumptions(&mut view, session, cluster);
     }
-    if open_tool == Tool::Report && session.screen().has_site_links && session.screen().follows_run {
+    if open_tool == Tool::Report && session.screen().has_site_links && session.screen().follows_run
+    {
         view.run.push(link(
             lang,
             "paste-door",
@@ -244,7 +246,8 @@ fn add_search<'a>(view: &mut WhatIfView, session: &Session, search: &'a Search) 
         view.buttons
             .push(Button { is_on: true, ..button(lang, "what-if-watch", WhatIfMessage::WatchHit) });
         let address = format!("{}{run_link}", links::prefix(&session.page));
-        view.notes.extend(length_warning(lang, &address).filter(|_| run_link.len() <= MAX_LINK_LEN));
+        view.notes
+            .extend(length_warning(lang, &address).filter(|_| run_link.len() <= MAX_LINK_LEN));
         let copy = link(lang, "what-if-copy-link", Message::Share(ShareMessage::Copy(address)));
         view.buttons.extend((run_link.len() <= MAX_LINK_LEN).then_some(copy));
     }

@@ -45,8 +45,9 @@ fn row(
             let names = output::list(lang, &row.targets, MAX_SELECTED_TARGETS);
             text(lang, "what-if-same-result", &[("names", names.into())])
         });
-        view.explanation =
-            Some(format!("{} {}", row.explanation, same_result_note.unwrap_or_default()).trim().into());
+        view.explanation = Some(
+            format!("{} {}", row.explanation, same_result_note.unwrap_or_default()).trim().into(),
+        );
     }
     if tally.runs() == 0 {
         return view;

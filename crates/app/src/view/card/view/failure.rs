@@ -250,7 +250,8 @@ fn took_over(
         let rounded = |micros: u64| (micros + 50_000) / 100_000 * 100_000;
         let span = rounded(elapsed + metric_value.value) - rounded(elapsed);
         elapsed += metric_value.value;
-        let span = narrator.duration(if metric_value.value < 100_000 { metric_value.value } else { span });
+        let span =
+            narrator.duration(if metric_value.value < 100_000 { metric_value.value } else { span });
         timings.push((text(lang, id, &args), format!("{sign}{span}")));
     }
     draft.card.block = Some(Block::Timings(timings));

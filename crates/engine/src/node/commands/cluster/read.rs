@@ -177,7 +177,8 @@ pub(super) fn shards(node: &mut Node, _: &mut Call<'_>) -> CommandResult {
     let mut shards: Vec<(NodeId, SlotSet, Vec<Reply>)> = Vec::new();
     for (ix, master) in cluster.peers().filter(|(_, peer)| peer.is_master()) {
         let id = cluster.shard(ix);
-        let existing_ix = rules.shard_ids.then(|| shards.iter().position(|shard| shard.0 == id)).flatten();
+        let existing_ix =
+            rules.shard_ids.then(|| shards.iter().position(|shard| shard.0 == id)).flatten();
         let at = existing_ix.unwrap_or_else(|| {
             shards.push((id, SlotSet::EMPTY, Vec::new()));
             shards.len() - 1

@@ -255,7 +255,9 @@ fn to_lua_value(reply: Reply) -> Reply {
         Reply::NilArray => Reply::Nil,
         Reply::Double(text) | Reply::Verbatim(text) => Reply::Bulk(text),
         Reply::Array(parts) | Reply::Set(parts) | Reply::Push(parts) => to_array(parts),
-        Reply::Map(pairs) => to_array(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect()),
+        Reply::Map(pairs) => {
+            to_array(pairs.into_iter().flat_map(|(key, value)| [key, value]).collect())
+        }
         Reply::ByProtocol(forms) => {
             let [resp2, _] = *forms;
             to_lua_value(resp2)

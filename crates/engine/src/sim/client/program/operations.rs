@@ -90,7 +90,8 @@ impl World {
         let Some(ClientProgram { run, operations, links, .. }) = self.program_mut(client) else {
             return;
         };
-        let request = if let StepOutcome::Request(request) = outcome { Some(request) } else { None };
+        let request =
+            if let StepOutcome::Request(request) = outcome { Some(request) } else { None };
         let (sender, command) = ((client, run.client_kind()), request.and_then(|_| run.command()));
         let ended = operations.current.take_if(|(_, current)| {
             let continues = |(argv, is_retry): &(Argv, bool)| {

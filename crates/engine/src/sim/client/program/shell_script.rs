@@ -223,7 +223,8 @@ impl World {
     /// The arguments of a `redis-cli` run at `at`, with the password from that container's `REDISCLI_AUTH`.
     pub(super) fn cli_args_at(&self, at: Place, argv: &[String]) -> Vec<String> {
         let Place::Container(ix) = at else { return argv.to_vec() };
-        let password = self.spec.container(ix).and_then(|container| container.variables.get("REDISCLI_AUTH"));
+        let password =
+            self.spec.container(ix).and_then(|container| container.variables.get("REDISCLI_AUTH"));
         with_password(argv, password.map(String::as_str))
     }
 
@@ -236,9 +237,11 @@ impl World {
     ) -> StartCommand {
         let children = self.spec.containers.iter().filter(|container| container.parent == Some(ix));
         let container = self.spec.containers[usize::from(ix.0)].clone();
-        let start = std::iter::once(&container).chain(children).find_map(|container| match &container.program {
-            Program::Shell(start) => Some((**start).clone()),
-            _ => None,
+        let start = std::iter::once(&container).chain(children).find_map(|container| {
+            match &container.program {
+                Program::Shell(start) => Some((**start).clone()),
+                _ => None,
+            }
         });
         let mut start = start.unwrap_or_else(|| StartCommand {
             folder: "/data".into(),
@@ -261,6 +264,7 @@ impl World {
 /// Adds the `REDISCLI_AUTH` password to the arguments, without the warning that a password on the command line causes.
 pub(super) fn with_password(argv: &[String], password: Option<&str>) -> Vec<String> {
     let has_password = argv.iter().any(|word| word == "-a" || word == "--pass");
-    let auth_args = password.filter(|_| !has_password).map(|text| ["--no-auth-warning", "-a", text]);
+    let auth_args =
+        password.filter(|_| !has_password).map(|text| ["--no-auth-warning", "-a", text]);
     auth_args.into_iter().flatten().map(str::to_owned).chain(argv.iter().cloned()).collect()
 }

@@ -161,9 +161,9 @@ impl Invocation {
                     Some(long) => long.split_at(long.find('=').unwrap_or(long.len())),
                     None => flags.split_at(first.len_utf8()),
                 };
-                let entry = table
-                    .split(' ')
-                    .find(|entry| entry.trim_end_matches('=').split(',').any(|alias| alias == name));
+                let entry = table.split(' ').find(|entry| {
+                    entry.trim_end_matches('=').split(',').any(|alias| alias == name)
+                });
                 let entry = entry.filter(|_| !name.is_empty());
                 let entry = entry.ok_or_else(|| {
                     Failure::NotSimulated(format!("{} {word}", self.title().trim_end()))

@@ -130,7 +130,8 @@ impl Invocation {
     pub fn table(&self, spec: &Spec, scope: &[ContainerIx]) -> Result<ContainerTable, Failure> {
         let mut fields: Vec<&str> = columns(self.tool).iter().map(|(field, _)| *field).collect();
         fields.extend(["ID", "State", "Networks"]);
-        let format_text = if self.has("services") { Some("{{.Service}}") } else { self.value("format") };
+        let format_text =
+            if self.has("services") { Some("{{.Service}}") } else { self.value("format") };
         let read = |text| {
             Template::read(text, &fields)
                 .ok_or_else(|| self.unsupported(&format!("--format {text}")))

@@ -50,13 +50,15 @@ impl World {
     /// The networks and IP addresses of a container. Empty unless it owns its network namespace.
     pub(super) fn attachments(&self, ix: ContainerIx) -> Vec<(&Network, Ipv4Addr)> {
         let owned = self.spec.namespaces.iter().filter(|owned| owned.owner == Some(ix));
-        let addresses = owned.flat_map(|owned| &owned.addresses).filter(|_| !self.is_disconnected(ix));
+        let addresses =
+            owned.flat_map(|owned| &owned.addresses).filter(|_| !self.is_disconnected(ix));
         addresses.map(|(net, ip)| (&self.spec.networks[usize::from(net.0)], *ip)).collect()
     }
 
     /// The ports that a container publishes while it is up, ordered by container port.
     fn published(&self, ix: ContainerIx) -> Vec<Publish> {
-        let owned = self.spec.namespaces.iter().filter(|owned| owned.owner == Some(ix) && self.is_up(ix));
+        let owned =
+            self.spec.namespaces.iter().filter(|owned| owned.owner == Some(ix) && self.is_up(ix));
         let mut all: Vec<Publish> = owned.flat_map(|owned| owned.published.clone()).collect();
         all.arrange_by(|owned| owned.container_port);
         all
@@ -69,9 +71,10 @@ impl World {
     ) -> Result<Outcome, Failure> {
         let wanted = call.names.get(1).map(|port| port.trim_end_matches("/tcp"));
         let line = |publish: &Publish| match wanted {
-            None => {
-                Some(format!("{}/tcp -> {}:{}\n", publish.container_port, publish.host_ip, publish.host_port))
-            }
+            None => Some(format!(
+                "{}/tcp -> {}:{}\n",
+                publish.container_port, publish.host_ip, publish.host_port
+            )),
             Some(port) => (publish.container_port.to_string() == port)
                 .then(|| format!("{}:{}\n", publish.host_ip, publish.host_port)),
         };

@@ -109,15 +109,15 @@ fn project_resources(world: &World, command: &LifecycleCommand) -> (Vec<String>,
             .map(|it| format!("Network {}", it.name))
             .collect()
     };
-    let all_absent =
-        || world.container_ixs().all(|ix| world.state(ix) == ContainerState::Absent);
+    let all_absent = || world.container_ixs().all(|ix| world.state(ix) == ContainerState::Absent);
     match command.verb {
         Verb::Up if all_absent() => (networks(), Vec::new()),
         Verb::Down(volumes) if command.is_whole_project => {
             let volume_names = spec.containers.iter().filter_map(|it| it.volume());
             let volume_names: BTreeSet<&str> = volume_names.filter(|_| volumes).collect();
             let project = &spec.project;
-            let volume_names = volume_names.into_iter().map(|name| format!("Volume {project}_{name}"));
+            let volume_names =
+                volume_names.into_iter().map(|name| format!("Volume {project}_{name}"));
             (Vec::new(), volume_names.chain(networks()).collect())
         }
         _ => (Vec::new(), Vec::new()),

@@ -59,9 +59,7 @@ pub fn unknown_name_error(name: &str) -> String {
 /// The containers that Docker knows: not the programs inside of them, nor the host's own processes.
 pub fn containers(spec: &Spec) -> Vec<ContainerIx> {
     let all = (0..).map(ContainerIx).zip(&spec.containers);
-    all.filter(|(_, it)| it.parent.is_none() && !it.name.contains(':'))
-        .map(|(ix, _)| ix)
-        .collect()
+    all.filter(|(_, it)| it.parent.is_none() && !it.name.contains(':')).map(|(ix, _)| ix).collect()
 }
 
 impl World {

@@ -55,10 +55,9 @@ impl World {
 
     /// The networks that exist: a project's are there as long as its containers are.
     fn networks(&self) -> impl Iterator<Item = &Network> {
-        self.spec
-            .networks
-            .iter()
-            .filter(|network| !self.is_project_network(network) || !self.members(network).is_empty())
+        self.spec.networks.iter().filter(|network| {
+            !self.is_project_network(network) || !self.members(network).is_empty()
+        })
     }
 
     /// Returns Compose's error if it must create a network whose subnet overlaps an existing one.
@@ -82,7 +81,8 @@ impl World {
 
     pub(super) fn find_network(&self, name: &str) -> Option<&Network> {
         self.networks().find(|network| {
-            network.name == name || 4 <= name.len() && long_id("network", &network.name).starts_with(name)
+            network.name == name
+                || 4 <= name.len() && long_id("network", &network.name).starts_with(name)
         })
     }
 
@@ -212,8 +212,8 @@ impl World {
             }
             None => {
                 let large_pools = (18..32).map(|second| (Ipv4Addr::new(172, second, 0, 0), 16));
-                let mut pools =
-                    large_pools.chain((1..16).map(|nth| (Ipv4Addr::new(192, 168, 16 * nth, 0), 20)));
+                let mut pools = large_pools
+                    .chain((1..16).map(|nth| (Ipv4Addr::new(192, 168, 16 * nth, 0), 20)));
                 let free = pools.find(|&(ip, prefix)| {
                     !self.spec.networks.iter().any(|other| overlaps(other, range(ip, prefix)))
                 });

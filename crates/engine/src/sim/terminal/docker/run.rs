@@ -72,8 +72,9 @@ impl World {
         };
         let context = absolute(&cx.call.folder, context);
         let default_files = ["Dockerfile", "dockerfile"].map(|name| absolute(&context, name));
-        let candidates =
-            call.value("file").map_or(default_files.to_vec(), |file| vec![absolute(&cx.call.folder, file)]);
+        let candidates = call
+            .value("file")
+            .map_or(default_files.to_vec(), |file| vec![absolute(&cx.call.folder, file)]);
         let file = candidates.iter().find(|path| cx.session.files().contains_key(*path));
         let file = file.ok_or(Failure::Error("ERROR: failed to solve: failed to read dockerfile: open Dockerfile: no such file or directory".into()))?;
         let mut fields = vec![
@@ -103,7 +104,8 @@ impl World {
             str::to_owned,
         );
         let prefix = if call.verb == "run" { "docker: " } else { "" };
-        let daemon_failure = |why: String| Failure::Error(format!("{prefix}{}", daemon_error(&why)));
+        let daemon_failure =
+            |why: String| Failure::Error(format!("{prefix}{}", daemon_error(&why)));
         if name.is_empty()
             || !name.chars().all(|letter| letter.is_ascii_alphanumeric() || "_.-".contains(letter))
         {

@@ -169,9 +169,11 @@ fn status(world: &World, ix: ContainerIx) -> String {
 /// The `PORTS` cell, such as `0.0.0.0:7001-7006->7001-7006/tcp`. Empty for a container that shares another's network.
 fn ports(world: &World, ix: ContainerIx) -> String {
     let spec = world.spec();
-    let namespace = spec.container(ix).and_then(|it| spec.namespaces.get(usize::from(it.namespace.0)));
+    let namespace =
+        spec.container(ix).and_then(|it| spec.namespaces.get(usize::from(it.namespace.0)));
     let is_down = matches!(world.state(ix), ContainerState::Exited(_) | ContainerState::Created);
-    let Some(namespace) = namespace.filter(|namespace| namespace.owner == Some(ix) && !is_down) else {
+    let Some(namespace) = namespace.filter(|namespace| namespace.owner == Some(ix) && !is_down)
+    else {
         return String::new();
     };
     let mut published = namespace.published.clone();

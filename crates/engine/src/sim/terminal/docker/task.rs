@@ -163,7 +163,8 @@ impl World {
         let targets = self.install(&spec, &chosen);
         for &ix in &targets {
             Arc::make_mut(&mut self.terminal).origins.insert(ix, origin.clone());
-            let joined_namespace = joins.map(|owner| self.spec.containers[usize::from(owner.0)].namespace);
+            let joined_namespace =
+                joins.map(|owner| self.spec.containers[usize::from(owner.0)].namespace);
             for program in self.inner_programs(ix).into_iter().chain([ix]) {
                 let item = &mut Arc::make_mut(&mut self.spec).containers[usize::from(program.0)];
                 item.namespace = joined_namespace.unwrap_or(item.namespace);
@@ -361,7 +362,8 @@ impl World {
                     DependencyCondition::Started | DependencyCondition::Completed => None,
                 }
             });
-        let waiting = || OutputPart::Note(Note::new("shell-note-waiting", &[("name", &container.name)]));
+        let waiting =
+            || OutputPart::Note(Note::new("shell-note-waiting", &[("name", &container.name)]));
         let error = failed
             .as_deref()
             .map(error_line)

@@ -24,7 +24,10 @@ pub(super) fn yaml(value: &Json) -> String {
 }
 
 /// The notes about a project's errors and unsimulated features.
-pub(super) fn notes(loaded: &LoadedProject, shows_error: impl Fn(&Diagnostic) -> bool) -> Vec<Note> {
+pub(super) fn notes(
+    loaded: &LoadedProject,
+    shows_error: impl Fn(&Diagnostic) -> bool,
+) -> Vec<Note> {
     let note = |diagnostic: &Diagnostic| {
         let file = diagnostic.at.file.trim_start_matches(compose::HOST_FOLDER);
         let place = match diagnostic.at.line {
@@ -39,12 +42,14 @@ pub(super) fn notes(loaded: &LoadedProject, shows_error: impl Fn(&Diagnostic) ->
         )
     };
     let is_shown = |diagnostic: &&Diagnostic| {
-        is_limit(diagnostic.code) || diagnostic.severity() == Severity::Error && shows_error(diagnostic)
+        is_limit(diagnostic.code)
+            || diagnostic.severity() == Severity::Error && shows_error(diagnostic)
     };
     // Report a problem only once, even if several services have it.
     let mut reported = std::collections::BTreeSet::new();
-    let is_new =
-        |diagnostic: &&Diagnostic| reported.insert((diagnostic.code.name(), diagnostic.args.clone()));
+    let is_new = |diagnostic: &&Diagnostic| {
+        reported.insert((diagnostic.code.name(), diagnostic.args.clone()))
+    };
     loaded.diagnostics.iter().filter(is_shown).filter(is_new).map(note).collect()
 }
 
@@ -174,8 +179,7 @@ impl World {
         }
         let (_, _, loaded) =
             self.read_project(call, cx, String::new(), false).ok_or_else(no_file)?;
-        let spec =
-            loaded.spec.as_ref().ok_or_else(|| Failure::Notes(notes(&loaded, |_| true)))?;
+        let spec = loaded.spec.as_ref().ok_or_else(|| Failure::Notes(notes(&loaded, |_| true)))?;
         let mut services: Vec<String> = containers(spec)
             .iter()
             .map(|ix| spec.containers[usize::from(ix.0)].service.clone() + "\n")
@@ -371,8 +375,9 @@ fn check_services(services: &[&str], loaded: &LoadedProject, spec: &Spec) -> Res
             .iter()
             .any(|it| it.code == DiagnosticCode::ImageMissing && it.args[0].1 == **name)
     };
-    let is_missing =
-        |name: &&&str| is_unknown(name) || spec.containers.iter().all(|container| container.service != **name);
+    let is_missing = |name: &&&str| {
+        is_unknown(name) || spec.containers.iter().all(|container| container.service != **name)
+    };
     if let Some(name) = services.iter().find(is_missing) {
         return Err(Failure::Error(format!("no such service: {name}")));
     }
@@ -416,9 +421,9 @@ pub(super) fn one_off(
     if call.verb == "create" {
         return Completion::Created;
     }
-    let has_server = spec
-        .servers()
-        .any(|(target, _)| target == ix || spec.containers[usize::from(target.0)].parent == Some(ix));
+    let has_server = spec.servers().any(|(target, _)| {
+        target == ix || spec.containers[usize::from(target.0)].parent == Some(ix)
+    });
     if call.has("detach") || has_server || argv.is_empty() {
         return Completion::Id;
     }

@@ -45,7 +45,9 @@ pub(super) fn observations(lang: Lang, first: &UndisturbedRun, secrets: &Secrets
             .iter()
             .map(|(ix, it)| about_node("what-if-script-breaks-start.why", *ix, it)),
     );
-    details.extend(first.broken_replica.map(|ix| about_node("what-if-script-breaks-sync.why", ix, "")));
+    details.extend(
+        first.broken_replica.map(|ix| about_node("what-if-script-breaks-sync.why", ix, "")),
+    );
     details.extend(
         first.loss_line.map(|line| with_lines(lang, "what-if-script-loss-line", &[line.number])),
     );

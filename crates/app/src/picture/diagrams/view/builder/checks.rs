@@ -26,7 +26,8 @@ fn replicas(lang: Lang, design: &Design, plan: &Plan) -> Check {
             .filter(|master| design.nodes[*master].host == design.nodes[node].host)
             .map(|master| (node, master))
     };
-    let colocated: Vec<_> = plan.result().into_iter().enumerate().filter_map(beside_master).collect();
+    let colocated: Vec<_> =
+        plan.result().into_iter().enumerate().filter_map(beside_master).collect();
     let (replica, master) = colocated.first().copied().unwrap_or_default();
     let id = match colocated.len() {
         _ if design.masters().count() == design.nodes.len() => "build-no-replicas",
@@ -45,12 +46,15 @@ fn replicas(lang: Lang, design: &Design, plan: &Plan) -> Check {
 /// Whether all slots get a master again after losing any one place: a host or a zone.
 fn loss(lang: Lang, plan: &Plan, place_of: &dyn Fn(usize) -> String, passed_id: &str) -> Check {
     let (masters, pairs) = (plan.masters(), plan.result());
-    let surviving_masters =
-        |master: usize| masters.iter().filter(|other| place_of(**other) != place_of(master)).count();
-    let has_replica_elsewhere = |master: usize| {
-        (0..pairs.len()).any(|node| pairs[node] == Some(master) && place_of(node) != place_of(master))
+    let surviving_masters = |master: usize| {
+        masters.iter().filter(|other| place_of(**other) != place_of(master)).count()
     };
-    let worst = masters.iter().copied().min_by_key(|master| surviving_masters(*master)).unwrap_or(0);
+    let has_replica_elsewhere = |master: usize| {
+        (0..pairs.len())
+            .any(|node| pairs[node] == Some(master) && place_of(node) != place_of(master))
+    };
+    let worst =
+        masters.iter().copied().min_by_key(|master| surviving_masters(*master)).unwrap_or(0);
     let needed = masters.len() / 2 + 1;
     let (id, master) = match masters.iter().find(|master| !has_replica_elsewhere(**master)) {
         _ if surviving_masters(worst) < needed => ("build-loses-majority", worst),

@@ -101,9 +101,8 @@ fn ring(
             let table = frame.table("table-nodes", &["column-node", "column-slots"], rows);
             Diagram { tables: vec![table], ..Diagram::default() }
         }
-        (false, _) => {
-            SlotRing { ranges, masters, named: named_slots, followed: None, is_filling }.draw(frame, (0.0, 0.0))
-        }
+        (false, _) => SlotRing { ranges, masters, named: named_slots, followed: None, is_filling }
+            .draw(frame, (0.0, 0.0)),
     }
 }
 
@@ -117,8 +116,8 @@ fn on_hosts(
 ) -> Diagram {
     let (mut grid, hosts) = (planned.grid(pairs, link), run.hosts());
     for (node, planned_node) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {
-        let host =
-            server(run, planned_node).and_then(|ix| hosts.iter().position(|it| it.servers.contains(&ix)));
+        let host = server(run, planned_node)
+            .and_then(|ix| hosts.iter().position(|it| it.servers.contains(&ix)));
         (node.host, node.row) = (host.unwrap_or(0), usize::from(planned_node.slots.is_none()));
     }
     let column = |host: Host| GridHost { name: host.name, zone: host.zone, ..GridHost::default() };

@@ -65,7 +65,9 @@ fn reason(planned: &PlanDiagram<'_>, layout: &ClusterLayout, node: usize) -> Str
     let is_moved = |node: usize| layout.host_of(node) != layout.first_host(node);
     let nodes = &planned.plan.nodes;
     let is_sibling = |other: &usize| {
-        *other != node && nodes[*other].draft == planned_node.draft && nodes[*other].host == planned_node.host
+        *other != node
+            && nodes[*other].draft == planned_node.draft
+            && nodes[*other].host == planned_node.host
     };
     let sibling = (0..nodes.len()).find(is_sibling);
     let id = match planned_node.master {
@@ -74,7 +76,9 @@ fn reason(planned: &PlanDiagram<'_>, layout: &ClusterLayout, node: usize) -> Str
         None => "build-reason-master",
         Some(master) if layout.host_of(master) == layout.host_of(node) => "build-reason-same-host",
         master if master == planned_node.draft => "build-reason-draft",
-        Some(_) if planned_node.draft.is_some_and(|draft| nodes[draft].host == planned_node.host) => {
+        Some(_)
+            if planned_node.draft.is_some_and(|draft| nodes[draft].host == planned_node.host) =>
+        {
             "build-reason-swapped"
         }
         Some(_) if sibling.is_some() => "build-reason-sibling",
@@ -123,7 +127,8 @@ pub(super) fn ring(planned: &PlanDiagram<'_>) -> Diagram {
     for node in (0..pairs.len()).filter(|node| layout.representative[*node] == *node) {
         let (position, mark) = (layout.positions[node], planned.mark(&pairs, node));
         diagram.shapes.extend(
-            pairs[node].map(|master| line("wire", position.center, layout.positions[master].center)),
+            pairs[node]
+                .map(|master| line("wire", position.center, layout.positions[master].center)),
         );
         // Omit the node if its name would overlap its neighbours'.
         if mark.width(0.0) <= 2.0 * position.radius + 16.0 {

@@ -71,7 +71,8 @@ fn rounds(planned: &PlanDiagram<'_>) -> Grid {
 fn slots(planned: &PlanDiagram<'_>) -> Grid {
     let mut grid = planned.grid(&vec![None; planned.plan.nodes.len()], Link::Planned);
     for (node, planned_node) in grid.nodes.iter_mut().zip(&planned.plan.nodes) {
-        let count = planned_node.slots.map(|(first, last)| with_separators((last - first + 1) as usize));
+        let count =
+            planned_node.slots.map(|(first, last)| with_separators((last - first + 1) as usize));
         let note =
             |count: String| text(planned.frame.lang, "slots-count", &[("count", count.into())]);
         node.mark.note = count.map(note).unwrap_or_default();

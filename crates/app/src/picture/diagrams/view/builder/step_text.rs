@@ -61,7 +61,8 @@ fn lesson(step: Step) -> &'static str {
 }
 
 fn list(names: &[String], nodes: &[usize]) -> Arg {
-    let listed: Vec<&str> = nodes.iter().take(MAX_NAMED).map(|node| names[*node].as_str()).collect();
+    let listed: Vec<&str> =
+        nodes.iter().take(MAX_NAMED).map(|node| names[*node].as_str()).collect();
     (listed.join(", ") + if MAX_NAMED < nodes.len() { ", …" } else { "" }).into()
 }
 

@@ -166,7 +166,8 @@ pub(super) fn migration_labels(scene: &Scene) -> Option<(String, String)> {
 
 /// The label that lists the nodes which the client can or cannot reach, or `None` if it reaches all.
 pub(super) fn partition_label(scene: &Scene) -> Option<String> {
-    let (unreachable, mut reachable): (Vec<_>, Vec<_>) = scene.nodes().partition(|it| scene.is_unreachable(*it));
+    let (unreachable, mut reachable): (Vec<_>, Vec<_>) =
+        scene.nodes().partition(|it| scene.is_unreachable(*it));
     reachable.retain(|it| scene.keyspace(*it).is_some() && !scene.is_frozen(*it));
     let (id, nodes) = if (1..unreachable.len()).contains(&reachable.len()) {
         ("requests-reaches", &reachable)

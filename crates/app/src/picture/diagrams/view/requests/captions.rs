@@ -41,7 +41,9 @@ pub(super) fn phrase(scene: &Scene, hop: &Hop, attribute: &str) -> String {
     if attribute == ".says" && is_migrate && message(scene, hop) == "hop-reply" {
         return String::new();
     }
-    if attribute == ".says" && (scene.hides(Detail::Slots) || scene.state.is_question_open || reveals_too_much) {
+    if attribute == ".says"
+        && (scene.hides(Detail::Slots) || scene.state.is_question_open || reveals_too_much)
+    {
         return String::new();
     }
     formatted(scene, operation, hop, &format!("{}{attribute}", message(scene, hop)))

@@ -92,7 +92,8 @@ fn calls(scene: &Scene) -> Vec<Call> {
     // At a reply's hop the world is shown as the reply is sent, so the call is still pending there. Show its final
     // result instead.
     let is_answered = scene.shown_hops().iter().any(|hop| hop.kind == HopKind::Reply);
-    if is_answered && at_hop.outcome == Outcome::Waiting && latest.outcome == Outcome::Acknowledged {
+    if is_answered && at_hop.outcome == Outcome::Waiting && latest.outcome == Outcome::Acknowledged
+    {
         let id = if at_hop.is_duplicated() { "requests-duplicated" } else { "requests-succeeded" };
         let outcome = scene.text_with_count(id, at_hop.times_applied());
         call = Call { outcome, is_failure: at_hop.is_duplicated(), ..Call::new(scene, latest) };
@@ -191,7 +192,8 @@ fn map_table(scene: &Scene, out: &mut Drawing, mut rows: Vec<MapRow>, body: &mut
     out.left(HEADING, header, &scene.word("requests-column-slots"));
     out.centered(HEADING, cached.inset(-16.0, 0.0), &scene.word("requests-cached"));
     out.centered(HEADING, owner.inset(-12.0, 0.0), &scene.word("requests-true"));
-    let rows_that_fit = |lines: f64| (((body.h - lines * LINE) / MAP_ROW) as usize).clamp(1, MAX_RANGES);
+    let rows_that_fit =
+        |lines: f64| (((body.h - lines * LINE) / MAP_ROW) as usize).clamp(1, MAX_RANGES);
     let max = if rows.len() <= rows_that_fit(0.0) { rows.len() } else { rows_that_fit(2.0) };
     let folded_note = slot_map::fold(scene, &mut rows, max);
     let pitch = ((body.h - 3.0 * LINE) / rows.len() as f64).clamp(MAP_ROW, 34.0);
@@ -253,7 +255,8 @@ pub(super) fn draw_flat(scene: &Scene, out: &mut Drawing, area: Rect) -> Rect {
     if rows.is_empty() && !is_lesson {
         out.left(HEADING, body.split_top(LINE), &first);
     } else if !rows.is_empty() {
-        let folded_note = slot_map::fold(scene, &mut rows, ((body.w / 104.0) as usize).min(MAX_RANGES));
+        let folded_note =
+            slot_map::fold(scene, &mut rows, ((body.w / 104.0) as usize).min(MAX_RANGES));
         let (cells, w) = (body.split_top(42.0), body.w / rows.len() as f64);
         for (index, row) in rows.iter().enumerate() {
             let mut cell = Rect { x: cells.x + index as f64 * w, w, ..cells }.inset(2.0, 0.0);

@@ -76,11 +76,15 @@ fn draw_wide(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rect)
     holds_request(scene, &shards.iter().flat_map(cards).collect::<Vec<_>>()).then_some(())?;
     let (count, has_pair) = (shards.len() as f64, shards.iter().any(is_paired));
     let min_height = |small_height: f64| {
-        (count - 1.0) * (small_height + GAP) + if has_pair { SMALL_SHARD + 60.0 } else { small_height }
+        (count - 1.0) * (small_height + GAP)
+            + if has_pair { SMALL_SHARD + 60.0 } else { small_height }
     };
     // On a low stage the other shards show no key.
-    let small_height =
-        if min_height(SMALL_SHARD) + KEY_ROW <= area.h { SMALL_SHARD } else { SMALL_SHARD - KEY_ROW };
+    let small_height = if min_height(SMALL_SHARD) + KEY_ROW <= area.h {
+        SMALL_SHARD
+    } else {
+        SMALL_SHARD - KEY_ROW
+    };
     area.h = area.h.clamp(min_height(small_height), count * MAX_SHARD);
     let client_width = if scene.client.is_some() { 238.0 } else { 176.0 };
     let client = Rect { w: client_width, ..area };
@@ -215,7 +219,8 @@ fn draw_narrow(scene: &Scene, out: &mut Drawing, shards: &[Shard], mut area: Rec
     let has_footer = SMALL_CARD + KEY_ROW + LINE <= area.h
         || partition.is_some()
         || !has_keys_in_one_slot(scene, &nodes);
-    let (min_height, footer) = if has_footer { (SMALL_CARD, LINE) } else { (SMALL_CARD + KEY_ROW, 0.0) };
+    let (min_height, footer) =
+        if has_footer { (SMALL_CARD, LINE) } else { (SMALL_CARD + KEY_ROW, 0.0) };
     let row = area.split_top((area.h - LINE).clamp(min_height, SMALL_CARD + 5.0 * KEY_ROW));
     let (footer, gap) = (area.split_top(footer), if nodes.len() < MAX_OPEN { 24.0 } else { 6.0 });
     let pitch = (row.w + gap) / nodes.len() as f64;

@@ -46,9 +46,14 @@ impl<'a> Layout<'a> {
     fn new(scene: &'a Scene<'a>, height: f64) -> Layout<'a> {
         use Folding::{Cards, Count, Lines};
         let min_shard_height = TITLE + HEADER + 4.0 + KEY_ROW + PADDING + GAP;
-        let open_if_idle = if MAX_OPEN as f64 * min_shard_height <= height + GAP { MAX_OPEN } else { 1 };
-        let mut layout =
-            Layout { scene, shards: shards::of(scene, open_if_idle), folding: Count, extra_rows: 0 };
+        let open_if_idle =
+            if MAX_OPEN as f64 * min_shard_height <= height + GAP { MAX_OPEN } else { 1 };
+        let mut layout = Layout {
+            scene,
+            shards: shards::of(scene, open_if_idle),
+            folding: Count,
+            extra_rows: 0,
+        };
         let candidates = [
             (Cards, 3),
             (Cards, 2),
@@ -155,10 +160,10 @@ impl<'a> Layout<'a> {
         let mut body = band.inset(10.0, 0.0);
         out.left(HEADING, body.split_top(TITLE).inset(3.0, 0.0), &shard.title(scene));
         let draw_beside = |out: &mut Drawing,
-                      node,
-                      partner: Option<ContainerIx>,
-                      others: &[ContainerIx],
-                      row: Rect| {
+                           node,
+                           partner: Option<ContainerIx>,
+                           others: &[ContainerIx],
+                           row: Rect| {
             let right = row.starting_at(row.x + w + LINK);
             if let Some(partner) = partner {
                 node_card::card(scene, out, partner, right);

@@ -55,7 +55,8 @@ pub(super) fn rows(scene: &Scene, node: ContainerIx, max: usize) -> Vec<KeyRow> 
     let in_slot = holders.into_iter().filter_map(|it| scene.keyspace(it).zip(scene.slot));
     let in_slot = in_slot.flat_map(|(keys, slot)| keys.slot_keys(slot).take(MAX_KEYS)).cloned();
     let writes = |ix| scene.state.index.writes_of(ix, scene.world.history()).take(RECENT_WRITES);
-    let exists = |key: &Bytes| keyspace.get(key).or_else(|| scene.keyspace(master)?.get(key)).is_some();
+    let exists =
+        |key: &Bytes| keyspace.get(key).or_else(|| scene.keyspace(master)?.get(key)).is_some();
     let written = writes(node).chain(writes(master)).flat_map(Operation::keys).filter(exists);
     let all_keys = keyspace.entries().map(|(key, _)| key.clone());
     let mut rows: Vec<KeyRow> = Vec::new();
@@ -84,7 +85,8 @@ fn row(scene: &Scene, node: ContainerIx, master: ContainerIx, key: Bytes) -> Key
     KeyRow {
         value: summary(scene, scene.world, node, &key).unwrap_or_else(|| scene.word(absence_id)),
         exists: has_key(node),
-        differs: keyspaces.is_some_and(|(node_keys, master_keys)| !node_keys.same_value(master_keys, &key)),
+        differs: keyspaces
+            .is_some_and(|(node_keys, master_keys)| !node_keys.same_value(master_keys, &key)),
         key,
     }
 }

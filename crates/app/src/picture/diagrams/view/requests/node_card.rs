@@ -181,7 +181,8 @@ fn key_rows(scene: &Scene, out: &mut Drawing, node: ContainerIx, mut body: Rect)
     let is_lesson = scene.cluster.frame.is_lesson;
     let columns = if is_lesson && capacity < total && 280.0 <= body.w { 2 } else { 1 };
     let capacity = capacity * columns;
-    let mut rows = keys::rows(scene, node, if is_lesson { capacity } else { capacity.min(MAX_KEYS) });
+    let mut rows =
+        keys::rows(scene, node, if is_lesson { capacity } else { capacity.min(MAX_KEYS) });
     let hidden = |rows: &[KeyRow]| total - rows.iter().filter(|row| row.exists).count();
     if 0 < hidden(&rows) && rows.len() == capacity && 1 < capacity && !is_lesson {
         rows.pop();

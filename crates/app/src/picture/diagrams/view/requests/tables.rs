@@ -22,7 +22,8 @@ fn hops(scene: &Scene) -> Table {
     let row = |(index, hop): (usize, &Hop)| {
         let message =
             if hop.kind.has_arrow() { arrows::labels(scene, hop).1 } else { String::new() };
-        let event = ["", ".says"].map(|attribute| captions::phrase(scene, hop, attribute)).join(" ");
+        let event =
+            ["", ".says"].map(|attribute| captions::phrase(scene, hop, attribute)).join(" ");
         vec![format!("{}. {}", index + 1, captions::name(scene, hop)), message, event]
     };
     let rows = scene.hops.iter().enumerate().map(row).collect();

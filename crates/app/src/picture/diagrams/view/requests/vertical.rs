@@ -35,7 +35,9 @@ pub(super) fn draw(scene: &Scene, out: &mut Drawing) -> f64 {
     let ends: Vec<_> = ends.chain(has_unknown.then_some(None)).collect();
     let max_hops = ends.iter().map(|it| arrows::hops_between(scene, *it).len()).max();
     area.split_top(
-        max_hops.filter(|it| 0 < *it).map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
+        max_hops
+            .filter(|it| 0 < *it)
+            .map_or(10.0, |it| 15.0 + TEXT_LINE * (2 * it.max(2) + 1) as f64),
     );
     // Without the height for two cards, a partner below its node is drawn as a disc.
     if 1 < ends.len() && area.h < 2.0 * (HEADER + KEY_ROW) + GAP + LINE && !frame.is_lesson {

@@ -60,7 +60,10 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
             drawing.hop_animation = Some(HopAnimation {
                 id: (request.operation.id.number(), index),
                 shapes: token(index, &texts[1], tone),
-                paths: lines.into_iter().map(|(from, to)| (clamp_to_stage(from), clamp_to_stage(to))).collect(),
+                paths: lines
+                    .into_iter()
+                    .map(|(from, to)| (clamp_to_stage(from), clamp_to_stage(to)))
+                    .collect(),
                 is_slow: !hop.replicas.is_empty(),
                 is_fast: requests.is_fast(),
             });
@@ -187,7 +190,10 @@ impl Arrows {
             disc.center.step_to(center, disc.radius + 5.0)
         };
         let direction = if is_reply(hop) { (far, near) } else { (near, far) };
-        let (from, to) = (offset_right(direction.0, direction, offset), offset_right(direction.1, direction, offset));
+        let (from, to) = (
+            offset_right(direction.0, direction, offset),
+            offset_right(direction.1, direction, offset),
+        );
         let class = format!(
             "hop {} {}",
             if is_reply(hop) { "reply" } else { "" },

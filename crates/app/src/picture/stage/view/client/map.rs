@@ -66,7 +66,13 @@ pub(super) fn draw(source: &Source<'_>, stage: &mut Stage, layout: &mut LabelLay
     if let Some(range) =
         stale().max_by_key(|it| (is_unreachable(it), it.last.number() - it.first.number()))
     {
-        name_stale_range(source, range, if is_unreachable(range) { "bad" } else { "wrn" }, stage, layout);
+        name_stale_range(
+            source,
+            range,
+            if is_unreachable(range) { "bad" } else { "wrn" },
+            stage,
+            layout,
+        );
     }
     paths.into_iter().map(|(class, path)| Shape::Path(class, path)).collect()
 }
@@ -104,8 +110,11 @@ fn name_stale_range(
         LabelPosition { at, anchor: Anchor::Middle, anchor_y: 0.5 }
     };
     let turns = [0.0, 20.0, -20.0, 40.0, -40.0, 60.0, -60.0, 90.0, -90.0];
-    let candidates: Vec<_> =
-        turns.into_iter().flat_map(|turn| [21.0, 30.0, 42.0].map(|it| position(it, turn))).collect();
-    let label_text = LabelText::new(lines.map(|it| LabelLine::new(it, Typeface::Small, tone)).into());
+    let candidates: Vec<_> = turns
+        .into_iter()
+        .flat_map(|turn| [21.0, 30.0, 42.0].map(|it| position(it, turn)))
+        .collect();
+    let label_text =
+        LabelText::new(lines.map(|it| LabelLine::new(it, Typeface::Small, tone)).into());
     stage.labels.extend(layout.place(&label_text, &candidates));
 }

@@ -170,8 +170,11 @@ impl Callouts<'_> {
         }
         let (slot_number, tone) = (Slot::of(key).number(), pin.map_or("", |it| it.tone.class()));
         let dot = self.ring.dots.iter().find(|dot| dot.key == key).map(|dot| dot.at);
-        let column =
-            self.ring.columns.iter().rfind(|it| exists && (it.first..=it.last).contains(&slot_number));
+        let column = self
+            .ring
+            .columns
+            .iter()
+            .rfind(|it| exists && (it.first..=it.last).contains(&slot_number));
         let at_slot = self.ring.center.polar(angle_of(slot_number), self.ring.radii.1);
         let target = dot.or(column.map(|it| it.tip)).unwrap_or(at_slot);
         let is_spike = column.is_some_and(|it| it.is_spike);
@@ -181,8 +184,7 @@ impl Callouts<'_> {
             self.ring.foreground.push(pill(&format!("key-selection {tone}"), target, size, size));
         }
         // If there is only one key, it gets all requests and is not labelled as hot.
-        let is_hot =
-            self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
+        let is_hot = self.source.hot_key == Some(key) && 1 < self.source.census.total().existing();
         let id = if is_hot { "data-hot-key" } else { "hash-slot-number" };
         // A small ring has little room for three values, but a figure has no other place for them.
         let is_only_place = pin.is_some() && self.is_figure;
@@ -190,7 +192,10 @@ impl Callouts<'_> {
         let (details, detail_tone) = match pin {
             Some(_) if has_only_name => (Vec::new(), tone),
             Some(pin) if !is_hot => (self.value_lines(pin), tone),
-            _ => (vec![text(self.source.lang, id, &[("slot", u64::from(slot_number).into())])], "sec"),
+            _ => (
+                vec![text(self.source.lang, id, &[("slot", u64::from(slot_number).into())])],
+                "sec",
+            ),
         };
         let mut lines = vec![self.name(key, tone)];
         lines
@@ -261,7 +266,9 @@ impl Callouts<'_> {
         let layout_before = self.layout.clone();
         let fits = |area: &Area| layout_before.is_free(&with_arrow(area));
         let label_text = LabelText::new(lines.to_vec()).off_ring();
-        let Some(placed) = self.layout.place_where(&label_text, &candidates, &fits) else { return false };
+        let Some(placed) = self.layout.place_where(&label_text, &candidates, &fits) else {
+            return false;
+        };
         self.layout.reserve(with_arrow(&placed.area));
         self.add(target, gap, placed);
         true
@@ -271,7 +278,8 @@ impl Callouts<'_> {
     fn place_whole(&mut self, target: Point, gap: f64, lines: &[LabelLine]) -> bool {
         let (center, radius) = (self.ring.center, self.ring.radii.1);
         let sides = [0.0, 90.0, 180.0, 270.0].map(|it| center.polar(it, radius / 2.0));
-        let mut candidates: Vec<_> = sides.into_iter().flat_map(|it| self.positions_near(it)).collect();
+        let mut candidates: Vec<_> =
+            sides.into_iter().flat_map(|it| self.positions_near(it)).collect();
         candidates.arrange_by(|it| it.at.distance(target) as u32);
         let label_text = LabelText::new(lines.to_vec());
         let Some(placed) = self
@@ -304,7 +312,9 @@ impl Callouts<'_> {
         let variants: Vec<_> = variants.filter(|it| is_required || 1 < it.lines().len()).collect();
         let covering = variants.last().filter(|_| is_required).cloned();
         let mut attempts = variants.iter().map(LabelText::off_ring).chain(covering);
-        if let Some(placed) = attempts.find_map(|label_text| self.layout.place(&label_text, &candidates)) {
+        if let Some(placed) =
+            attempts.find_map(|label_text| self.layout.place(&label_text, &candidates))
+        {
             self.add(target, gap, placed);
         }
     }

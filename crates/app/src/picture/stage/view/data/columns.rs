@@ -72,7 +72,8 @@ impl Columns {
         }
         let spikes = crowded(source, total);
         let has_few_keys = total - spikes.iter().map(Bin::total).sum::<u32>() <= MAX_DOTS;
-        let ranges: Vec<_> = source.slot_ranges.iter().map(|range| (range.first, range.len())).collect();
+        let ranges: Vec<_> =
+            source.slot_ranges.iter().map(|range| (range.first, range.len())).collect();
         let edges = source.area().edges(&ranges, has_few_keys);
         let bins = edges.windows(2).map(|it| Bin::of(source, it[0], it[1] - 1).without(&spikes));
         Columns { bins: bins.filter(|bin| 0 < bin.total()).collect(), spikes }

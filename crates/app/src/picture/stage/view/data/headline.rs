@@ -39,7 +39,8 @@ fn choose(source: &Source<'_>, ring: &DataRing) -> Sentence {
             .or_else(|| despite_failure(source))
             .or_else(moved)
             .or_else(|| {
-                fullest_spike(ring).map(|it| with_count("data-headline-spike", it.keys.served as u32))
+                fullest_spike(ring)
+                    .map(|it| with_count("data-headline-spike", it.keys.served as u32))
             })
             .or_else(|| spread(source).filter(|_| ring.scale != KeyScale::Named))
             .unwrap_or(("data-headline-slots", Vec::new())),

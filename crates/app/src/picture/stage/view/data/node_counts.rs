@@ -60,7 +60,9 @@ pub(super) fn details(source: &Source<'_>, options: &RingOptions<'_>, index: usi
             has_slots.then(|| word(source.lang, "data-keys-unknown"))
         } else if is_about_requests(source, options) && node.keys == Some(0) && !differs {
             None
-        } else if let Some(keys_at_stop) = keys.dbsize_at_exit.filter(|_| is_narrow(source.scene.size)) {
+        } else if let Some(keys_at_stop) =
+            keys.dbsize_at_exit.filter(|_| is_narrow(source.scene.size))
+        {
             // The second line says that it is down.
             has_slots.then(|| text_with_count(source.lang, "data-keys", keys_at_stop))
         } else {

@@ -18,7 +18,8 @@ pub(crate) fn node_keys(lang: Lang, keys: NodeKeys) -> Option<String> {
 /// "95 unavailable" and "3 lost", as far as there are such keys.
 pub(crate) fn problems(lang: Lang, keys: KeyCounts) -> Vec<String> {
     let counts = [("data-unavailable", keys.unavailable), ("data-lost", keys.lost)].into_iter();
-    counts.filter(|(_, count)| 0 < *count)
+    counts
+        .filter(|(_, count)| 0 < *count)
         .map(|(id, count)| text_with_count(lang, id, count))
         .collect()
 }

@@ -29,8 +29,10 @@ pub(crate) fn unlabelled(
     involved: &[ContainerIx],
 ) -> (Stage, LabelLayout) {
     let (ring, discs) = (scene.layout.ring, node::draw(scene, slot_ranges));
-    let (mut replication_lines, slot_connectors) =
-        (replication_links::replica_lines(scene), replication_links::master_lines(scene, slot_ranges));
+    let (mut replication_lines, slot_connectors) = (
+        replication_links::replica_lines(scene),
+        replication_links::master_lines(scene, slot_ranges),
+    );
     replication_lines.extend(
         replication_links::unreachable_master_links(scene, slot_ranges)
             .into_iter()
@@ -50,11 +52,16 @@ pub(crate) fn unlabelled(
         slot_selection: slot_selection::draw(scene),
         replication_lines,
         slot_connectors,
-        labels: partition_lines.iter().flat_map(|partition_line| partition_line.labels.clone()).collect(),
+        labels: partition_lines
+            .iter()
+            .flat_map(|partition_line| partition_line.labels.clone())
+            .collect(),
         partition_lines,
         discs,
         client: scene.client.clone(),
-        positions: members.map(|(member, position)| (member.ix, position.center, position.radius)).collect(),
+        positions: members
+            .map(|(member, position)| (member.ix, position.center, position.radius))
+            .collect(),
         drawing: scene.partition_draft.is_some(),
         aria_label: aria_label(scene, slot_ranges),
         ..Stage::default()
@@ -108,10 +115,13 @@ fn occupied(scene: &Scene<'_>, discs: &[Disc]) -> LabelLayout {
 }
 
 fn aria_label(scene: &Scene<'_>, slot_ranges: &[OwnedSlots]) -> String {
-    let unserved_slots: u32 = slot_ranges.iter().filter(|range| !range.answer.is_up()).map(OwnedSlots::len).sum();
+    let unserved_slots: u32 =
+        slot_ranges.iter().filter(|range| !range.answer.is_up()).map(OwnedSlots::len).sum();
     match unserved_slots {
         0 if scene.blocked_links.stops_traffic() => word(scene.lang, "ring-split"),
-        0 if slot_ranges.iter().any(|range| range.answer == SlotStatus::HELD) => word(scene.lang, "ring-held"),
+        0 if slot_ranges.iter().any(|range| range.answer == SlotStatus::HELD) => {
+            word(scene.lang, "ring-held")
+        }
         0 => word(scene.lang, "ring-whole"),
         _ => text(scene.lang, "ring-holes", &[("count", u64::from(unserved_slots).into())]),
     }

@@ -80,13 +80,21 @@ fn card(scene: &Scene<'_>, selection: &SlotSelection, at: Point) -> MoveCard {
     let is_whole_range = selection.slots == selection.owner_range;
     let range_choice = |selects_whole: bool, count: u16| {
         let label = text(lang, "hand-count", &[("count", u64::from(count).into())]);
-        (label, selects_whole == is_whole_range, Message::Slots(SlotsMessage::SelectWholeRange(selects_whole)))
+        (
+            label,
+            selects_whole == is_whole_range,
+            Message::Slots(SlotsMessage::SelectWholeRange(selects_whole)),
+        )
     };
     let range_size = selection.owner_range.1 - selection.owner_range.0 + 1;
     MoveCard {
         title: title(scene, selection),
         key: selection.key.clone(),
-        subtitle: if selection.owner.is_some() { text(lang, subtitle_id, &args) } else { String::new() },
+        subtitle: if selection.owner.is_some() {
+            text(lang, subtitle_id, &args)
+        } else {
+            String::new()
+        },
         description: if selection.targets.is_empty() {
             refusal_reason(scene, selection)
         } else {

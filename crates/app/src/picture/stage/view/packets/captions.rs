@@ -58,8 +58,9 @@ pub(super) fn place_captions(
         // Close to the disc, or beyond what is drawn around it.
         let (at, radius) = packet.from;
         let positions = [around(at, radius, center), around(at, radius + 14.0, center)].concat();
-        let label =
-            layout.place(&words, &positions).or_else(|| layout.place(&words.shorter()?, &positions));
+        let label = layout
+            .place(&words, &positions)
+            .or_else(|| layout.place(&words.shorter()?, &positions));
         captions.extend(label.map(|label| PacketCaption { key, label, has_arrived }));
     }
     captions

@@ -81,7 +81,9 @@ pub(crate) fn draw(
 /// The path of a packet, from the edge of one disc to the other.
 pub(crate) fn route(packet: &VisiblePacket, router: PacketRouter<'_>) -> PacketPath {
     let clearance = if packet.glyph.is_routine() { 5.0 } else { 12.0 };
-    router.route(packet.from.0, packet.to.0).trimmed(packet.from.1 + clearance, packet.to.1 + clearance)
+    router
+        .route(packet.from.0, packet.to.0)
+        .trimmed(packet.from.1 + clearance, packet.to.1 + clearance)
 }
 
 fn rotation(glyph: Glyph, trajectory: &PacketPath, share: f64) -> f64 {
@@ -109,7 +111,8 @@ fn flight(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
 
 fn arrow(packet: &VisiblePacket, router: PacketRouter<'_>) -> Flight {
     let trajectory = route(packet, router);
-    let tip = format!("{} rotate({:.0})", trajectory.at(1.0).translate(), trajectory.direction(1.0));
+    let tip =
+        format!("{} rotate({:.0})", trajectory.at(1.0).translate(), trajectory.direction(1.0));
     let at = trajectory.at(0.5);
     Flight {
         id: packet.id,

@@ -81,9 +81,15 @@ fn draw_branch(
 ) -> Option<OtherBranch> {
     let forked_at = run.timeline().fork_time(run.timeline().current_branch(), branch.id)?;
     let y = FIRST_BRANCH_Y + BRANCH_SPACING * row as f64;
-    let ends = (view.x(forked_at), view.x(branch.horizon).max(view.x(forked_at) + MIN_BRANCH_LENGTH));
-    let marks =
-        marks::marks(view, session.page.lang, run, run.all_branch_data.get(branch.id.0)?, forked_at);
+    let ends =
+        (view.x(forked_at), view.x(branch.horizon).max(view.x(forked_at) + MIN_BRANCH_LENGTH));
+    let marks = marks::marks(
+        view,
+        session.page.lang,
+        run,
+        run.all_branch_data.get(branch.id.0)?,
+        forked_at,
+    );
     let samples = run.timeline().availability_of(branch.id);
     let mut disruptions = marks::disruptions(view, samples, branch.horizon);
     disruptions.retain_mut(|window| {

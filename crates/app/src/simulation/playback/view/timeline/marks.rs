@@ -43,8 +43,9 @@ pub(super) fn marks(
         for (chapter_nth, chapter) in source.chapters.iter().enumerate() {
             let symbol = chapter_symbols::of(chapter.kind, source.fault);
             let chapter_index = (story, chapter_nth);
-            let repeats_phase =
-                candidates.last().is_some_and(|last| last.chapter.0 == story && last.phase == symbol);
+            let repeats_phase = candidates
+                .last()
+                .is_some_and(|last| last.chapter.0 == story && last.phase == symbol);
             if !repeats_phase && since <= chapter.at && view.shows(chapter.at) {
                 candidates.push(mark(chapter.at, (symbol, symbol.name(lang)), chapter_index));
             }
@@ -79,7 +80,9 @@ pub(super) fn disruptions(
     all_samples: &[(Time, SlotAvailability)],
     until: Time,
 ) -> Vec<DisruptionSpan> {
-    let first_served = all_samples.iter().position(|(_, availability)| availability.served() == u32::from(Slot::COUNT));
+    let first_served = all_samples
+        .iter()
+        .position(|(_, availability)| availability.served() == u32::from(Slot::COUNT));
     let samples = &all_samples[first_served.unwrap_or(all_samples.len())..];
     let ends = samples.iter().skip(1).map(|(at, _)| *at).chain([until]);
     let mut windows: Vec<DisruptionSpan> = Vec::new();

@@ -81,5 +81,8 @@ fn shared_entry_count(run: &Run, branch: &BranchView) -> usize {
         return first_fork.map_or(0, |(_, at)| count_before(at));
     };
     let (parent_log, log_index) = (run.timeline().log_of(from), count_before(at));
-    log_index + (log_index..log.len()).take_while(|&log_index| log.get(log_index) == parent_log.get(log_index)).count()
+    log_index
+        + (log_index..log.len())
+            .take_while(|&log_index| log.get(log_index) == parent_log.get(log_index))
+            .count()
 }
