@@ -213,6 +213,10 @@ pub(super) fn unescaped(letter: char) -> char {
         'n' => '\n',
         't' => '\t',
         'r' => '\r',
+        'a' => '\u{7}',
+        'b' => '\u{8}',
+        'v' => '\u{b}',
+        'f' => '\u{c}',
         'e' => '\u{1b}',
         other => other,
     }

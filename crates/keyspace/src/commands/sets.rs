@@ -127,6 +127,9 @@ pub(super) fn parse_count(word: &[u8]) -> Result<usize, CommandError> {
 }
 
 fn spop(db: &mut Db<'_>, argv: &Argv) -> CommandResult {
+    if 3 < argv.len() {
+        return Err(CommandError::Syntax);
+    }
     let key = &argv[1];
     let count = argv.get(2).map(|word| parse_count(word)).transpose()?;
     let mut all = members(db, key)?;

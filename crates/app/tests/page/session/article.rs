@@ -174,8 +174,10 @@ fn an_invalid_request_is_answered_with_its_cause() {
     assert!(
         error(&format!(r#"{{"id":9,"do":"run","line":"{}"}}"#, "x".repeat(70_000)))
             .1
-            .contains("bytes")
+            .contains("65536 bytes")
     );
+    let (_, why) = error(&format!(r#"{{"id":10,"do":"press","label":"{}"}}"#, "x".repeat(1 << 20)));
+    assert!(why.contains("1048576 bytes"), "{why}");
 }
 
 #[test]
