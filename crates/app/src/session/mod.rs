@@ -23,6 +23,7 @@ mod opening;
 mod operations;
 mod page;
 mod page_address;
+mod paste;
 pub(crate) mod pin_access;
 mod pins;
 mod playback;

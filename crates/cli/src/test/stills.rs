@@ -133,17 +133,13 @@ fn write_all(
     let is_wanted = |it: &&Element| !it.is_hash_widget && (it.is_figure() || it.image.is_some());
     let mut used_sources: Vec<String> =
         all_elements.iter().filter_map(|it| it.image.as_ref()?.get("src").cloned()).collect();
-    let (mut files, mut images, mut report) =
-        (Vec::<(PathBuf, String)>::new(), Vec::new(), String::new());
+    let (mut files, mut images, mut report) = (Vec::new(), Vec::new(), String::new());
     for element in all_elements.iter().filter(is_wanted) {
-        let (location, problem) = (format!("{}:{}", path.display(), element.line + 1), |it| {
-            Problem::at(element.line, it)
-        });
-        let image_attribute = |name: &str| {
-            element.image.as_ref().and_then(|it| it.get(name)).filter(|it| !it.trim().is_empty())
-        };
-        let source =
-            image_attribute("src").cloned().unwrap_or_else(|| site.new_image(&used_sources));
+        let location = format!("{}:{}", path.display(), element.line + 1);
+        let problem = |it| Problem::at(element.line, it);
+        let attribute =
+            |name: &str| element.image.as_ref()?.get(name).filter(|it| !it.trim().is_empty());
+        let source = attribute("src").cloned().unwrap_or_else(|| site.new_image(&used_sources));
         let file = site.image_path(&source).map_err(problem)?;
         let old = read(&file);
         let is_foreign = file.is_file() && !HEADER.is_match(&old)
@@ -170,16 +166,15 @@ fn write_all(
             old_description.iter().any(|old| is_same(it, old)) && !is_same(it, &new.description)
         };
         if old_description.is_none()
-            && image_attribute("alt").is_some_and(|it| !is_same(it, &new.description))
+            && attribute("alt").is_some_and(|it| !is_same(it, &new.description))
         {
             report += &format!(
                 "{location}: warning: the alternative text was kept; check that it is true\n"
             );
         }
-        if image_attribute("src").is_none() || image_attribute("alt").is_none_or(is_outdated) {
-            let alt = image_attribute("alt")
-                .filter(|_| image_attribute("src").is_none())
-                .unwrap_or(&new.description);
+        if attribute("src").is_none() || attribute("alt").is_none_or(is_outdated) {
+            let alt =
+                attribute("alt").filter(|_| attribute("src").is_none()).unwrap_or(&new.description);
             images.push((element, slotlab_app::view::embed_snippets::still_image(&source, alt)));
         }
         report += &format!("{location}: {}\n", file.display());

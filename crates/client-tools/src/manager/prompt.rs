@@ -59,7 +59,7 @@ pub fn is_yes(io: &mut ManagerIo, question: &str) -> Flow<bool> {
 
 /// As [`is_yes`], with the suffix `(type 'yes' to accept):`.
 pub fn confirm(io: &mut ManagerIo, question: &str) -> Flow<bool> {
-    io.plain(&format!("{question} (type 'yes' to accept): "));
+    io.plain(format!("{question} (type 'yes' to accept): "));
     read_yes(io, true)
 }
 

@@ -23,12 +23,9 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
         return Vec::new();
     }
     let names = names(pasted);
-    let name = |id: &NodeId| {
-        names
-            .get(id)
-            .filter(|it| !it.is_empty())
-            .cloned()
-            .unwrap_or_else(|| id.to_string()[..8].into())
+    let name = |id: &NodeId| match names.get(id) {
+        Some(name) if !name.is_empty() => name.clone(),
+        _ => id.to_string()[..8].into(),
     };
     let reporters: Vec<String> = views
         .iter()
@@ -49,11 +46,8 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
                 let values =
                     nodes_by_view.iter().map(|view| view.get(&id).and_then(|node| value_of(node)));
                 if let Some(sides) = group_by_value(&reporters, values) {
-                    notes.push(PasteNote::new(
-                        0,
-                        message_id,
-                        [("node", name(&id)), ("sides", sides)],
-                    ));
+                    let args = [("node", name(&id)), ("sides", sides)];
+                    notes.push(PasteNote::new(0, message_id, args));
                 }
             };
         compare("conflict-role", &|node| {
@@ -64,7 +58,7 @@ pub fn disagreements(pasted: &ParsedPaste) -> Vec<PasteNote> {
         compare("conflict-state", &|node| {
             let failed = [(Flags::FAIL, "fail"), (Flags::PFAIL, "fail?")];
             let failed = failed.iter().find(|(flag, _)| node.flags.has(*flag));
-            Some(failed.map_or("ok", |(_, value_of)| value_of).into())
+            Some(failed.map_or("ok", |(_, state)| state).into())
         });
         // Compare only masters, because a replica shows its master's epoch.
         compare("conflict-epoch", &|node| {

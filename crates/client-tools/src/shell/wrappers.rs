@@ -109,12 +109,10 @@ impl Shell<'_> {
         let (mut by_line, mut runs_if_empty) = (false, self.interactive);
         while let Some(flag) = words.get(at).filter(|word| word.starts_with('-')) {
             at += 1;
-            let mut value = || match flag.get(2..).filter(|value| !value.is_empty()) {
-                Some(value) => value.to_owned(),
-                None => {
-                    at += 1;
-                    words.get(at - 1).cloned().unwrap_or_default()
-                }
+            let attached = flag.get(2..).filter(|value| !value.is_empty());
+            let mut value = || {
+                at += usize::from(attached.is_none());
+                attached.or(words.get(at - 1).map(String::as_str)).unwrap_or_default().to_owned()
             };
             match flag.get(..2).unwrap_or_default() {
                 "-n" => group_size = value().parse().unwrap_or(1),
@@ -143,18 +141,17 @@ impl Shell<'_> {
         let group_size =
             if placeholder.is_some() { 1 } else { group_size.clamp(1, items.len().max(1)) };
         let mut groups: Vec<&[&str]> = items.chunks(group_size).collect();
-        groups.extend(
-            (items.is_empty() && runs_if_empty && placeholder.is_none()).then_some(&[][..]),
-        );
+        if items.is_empty() && runs_if_empty && placeholder.is_none() {
+            groups.push(&[]);
+        }
         self.state.status = 0;
         let (mut block, resume_at) = self.replay_log.enter_part(&mut self.state);
         for (round, group) in groups.into_iter().enumerate().skip(resume_at) {
             let has_failed = self.state.status != 0;
             let argv = match &placeholder {
                 Some(placeholder) => {
-                    let occurrences: usize =
-                        command.iter().map(|word| word.matches(placeholder).count()).sum();
-                    self.charge_steps(1 + occurrences.saturating_mul(group[0].len()) / 64)?;
+                    let uses = command.iter().flat_map(|word| word.matches(placeholder)).count();
+                    self.charge_steps(1 + uses.saturating_mul(group[0].len()) / 64)?;
                     command.iter().map(|word| word.replace(placeholder, group[0])).collect()
                 }
                 None => {

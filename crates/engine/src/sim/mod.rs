@@ -52,6 +52,7 @@ mod pins;
 mod power;
 mod prefetch;
 mod process;
+mod reachability;
 mod ready;
 mod removal;
 mod round;

@@ -17,5 +17,6 @@ pub(crate) mod presentation;
 pub(crate) mod resume;
 pub(crate) mod screen;
 pub(crate) mod stage;
+mod teacher;
 pub(crate) mod topology_refresh;
 pub(crate) mod undo;

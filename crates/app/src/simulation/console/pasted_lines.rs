@@ -56,10 +56,9 @@ pub(crate) fn split(text: &str, pending: Option<Command>, for_shell: bool) -> Co
         .replace(['\u{200b}', '\u{feff}'], "")
         .replace("\r\n", "\n");
     let lines: Vec<&str> = text.split(['\n', '\r']).collect();
+    let is_tool =
+        |text: &str| ["docker", "redis-", "valkey-"].iter().any(|it| text.starts_with(it));
     let is_root_line = |line: &&str| {
-        let is_tool = |command: &str| {
-            ["docker", "redis-", "valkey-"].iter().any(|it| command.starts_with(it))
-        };
         split_prompt(line, false).is_none()
             && split_prompt(line, true).is_some_and(|(_, it)| is_tool(it))
     };

@@ -229,11 +229,10 @@ fn every_action_keeps_its_stored_form() {
     let variants: Vec<&str> = error.split('`').skip(3).step_by(2).collect();
     assert!(33 <= variants.len(), "{error}");
     for variant in variants {
-        let has_sample =
-            |action: &Action| format!("{action:?}").split(['(', ' ']).next() == Some(variant);
+        let has_sample = |action: &Value| action == variant || action.get(variant).is_some();
         assert!(
-            actions.iter().any(has_sample),
-            "../../tests/samples/actions.json has no {variant}"
+            stored.as_array().expect("a list").iter().any(has_sample),
+            "tests/samples/actions.json has no {variant}"
         );
     }
 }

@@ -12,6 +12,7 @@ mod images;
 mod job;
 mod launch;
 mod limits;
+mod names;
 mod namespaces;
 mod network;
 mod order;
@@ -29,7 +30,6 @@ use super::diagnostics::Diagnostics;
 use super::env::{Env, shorten};
 use super::image_contents::ImageContents;
 use super::lab::LabFile;
-use super::model::fields::LocatedText;
 use super::model::{ComposeService, Project};
 use images::{ImageStore, MAX_ENV_BYTES, environment};
 use launch::{ContainerContext, Launch, StartTemplate, command_place};
@@ -46,7 +46,7 @@ use slotlab_common::model::spec::{
 };
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::order::Gather;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
@@ -112,7 +112,7 @@ pub(super) fn build(
             diagnostics,
         );
     }
-    name_programs(&mut planned);
+    names::name_programs(&mut planned);
     start_errors::check(&planned, inputs, diagnostics);
     start_errors::check_definitions(project, &services, inputs, diagnostics);
     programs::check(&planned, inputs, project, diagnostics);
@@ -252,7 +252,7 @@ fn plan<'a>(
         let image = images.of(service, diagnostics);
         let start_template = Arc::new(launch::start_template(service, image, container_env.all()));
         for number in 0..service.replicas as u16 {
-            let name = container_name(service, number, images.prefix, diagnostics);
+            let name = names::container_name(service, number, images.prefix, diagnostics);
             planned.push(PlannedContainer {
                 service,
                 service_index: of,
@@ -268,7 +268,7 @@ fn plan<'a>(
             });
         }
     }
-    check_unique_names(&planned, diagnostics);
+    names::check_unique_names(&planned, diagnostics);
     Some(planned)
 }
 
@@ -342,14 +342,6 @@ fn launch_all<'a>(
     }
 }
 
-/// Names each additional program `container:port`, or `container:sh` for a shell.
-fn name_programs(planned: &mut [PlannedContainer]) {
-    for it in planned.iter_mut().filter(|it| it.parent_container.is_some()) {
-        let port = it.server().map(|server| server.config.port.to_string());
-        it.name = format!("{}:{}", it.name, port.as_deref().unwrap_or("sh"));
-    }
-}
-
 /// The announced addresses that are in none of the project's networks. They are assumed to belong to the host.
 fn host_addresses(
     planned: &[PlannedContainer],
@@ -388,37 +380,6 @@ fn report_no_servers(
         diagnostics.add(&project.at, DiagnosticCode::ProfilesInactive, [("profiles", profiles)]);
     } else if !planned.iter().any(|it| it.has_unknown_program || it.start_template.may_be_redis()) {
         diagnostics.add(&project.at, DiagnosticCode::NoRedis, []);
-    }
-}
-
-fn container_name(
-    service: &ComposeService,
-    number: u16,
-    prefix: &str,
-    diagnostics: &mut Diagnostics,
-) -> String {
-    match &service.container_name {
-        Some(name) if service.replicas == 1 => name.value.clone(),
-        Some(LocatedText { value, at }) => {
-            diagnostics.add(at, DiagnosticCode::ContainerNameScaled, [("name", value.clone())]);
-            format!("{prefix}-{}-{}", service.name, number + 1)
-        }
-        None => format!("{prefix}-{}-{}", service.name, number + 1),
-    }
-}
-
-fn check_unique_names(planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
-    let mut by_name: BTreeMap<&str, &ComposeService> = BTreeMap::new();
-    for PlannedContainer { name, service, .. } in planned {
-        if let Some(other) = by_name.insert(name, service) {
-            let at = service.container_name.as_ref().map_or(&service.at, |text| &text.at);
-            let line = other.at.line.to_string();
-            diagnostics.add(
-                at,
-                DiagnosticCode::ContainerNameTwice,
-                [("name", name.clone()), ("first", line)],
-            );
-        }
     }
 }
 

@@ -81,11 +81,9 @@ impl<'a> Networks<'a> {
         };
         let name =
             |def: &NetworkDef| def.name.clone().unwrap_or_else(|| format!("{prefix}_{}", def.key));
+        let subnet_of = |network: &Network| (network.subnet, network.prefix);
         let mut preset_subnet = |def: &&NetworkDef| {
-            let old = existing
-                .iter()
-                .find(|old| old.name == name(def))
-                .map(|old| (old.subnet, old.prefix));
+            let old = existing.iter().find(|it| it.name == name(def)).map(subnet_of);
             let bridge_subnet = (name(def) == BRIDGE).then_some((Ipv4Addr::new(172, 17, 0, 0), 16));
             def.subnet
                 .as_ref()
@@ -96,13 +94,7 @@ impl<'a> Networks<'a> {
         };
         let preset: Vec<Option<(Ipv4Addr, u8)>> = defs.iter().map(&mut preset_subnet).collect();
         report_overlaps(&defs, &preset, diagnostics);
-        let reserved = || {
-            preset
-                .iter()
-                .flatten()
-                .copied()
-                .chain(existing.iter().map(|old| (old.subnet, old.prefix)))
-        };
+        let reserved = || preset.iter().flatten().copied().chain(existing.iter().map(subnet_of));
         let mut free = pools().filter(|&pool| !reserved().any(|other| overlap(other, pool)));
         for (def, preset) in defs.iter().zip(&preset) {
             let Some((subnet, prefix_len)) = preset.or_else(|| free.next()) else { continue };

@@ -176,7 +176,7 @@ impl World {
     }
 
     /// Runs a script until it waits or ends.
-    fn advance(
+    pub(super) fn advance(
         &mut self,
         client: ClientId,
         mut answer: Option<SyscallResult>,
@@ -451,7 +451,7 @@ impl World {
         None
     }
 
-    fn exit_script(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
+    pub(super) fn exit_script(&mut self, client: ClientId, code: i32, trace: &mut Trace<'_>) {
         self.observe_exit(client, code);
         self.save_session(client, code);
         self.report_exit(client, code, trace);
@@ -465,40 +465,5 @@ impl World {
             self.report_exit(child, 130, &mut Trace::of(None, log));
             self.end_client(child, log);
         }
-    }
-
-    /// Passes a typed line to the script or to the program that it is running. If neither reads it, it is discarded.
-    pub(in crate::sim) fn type_to_script(
-        &mut self,
-        client: ClientId,
-        line: &str,
-        entry: EntryId,
-        log: &mut dyn Log,
-    ) {
-        let reader = self.clients.innermost(client);
-        match self.job_mut(reader) {
-            Some(job) if job.prompt().is_some() => {
-                job.run.extend_budget();
-                self.advance(
-                    reader,
-                    Some(SyscallResult::success(&format!("{line}\n"))),
-                    &mut Trace::after(entry, log),
-                );
-            }
-            Some(_) => {}
-            None => self.type_line(reader, line, entry, log),
-        }
-    }
-
-    /// Handles Ctrl-C: exits the script with code 130.
-    pub(in crate::sim) fn interrupt_script(
-        &mut self,
-        client: ClientId,
-        entry: EntryId,
-        log: &mut dyn Log,
-    ) {
-        let trace = &mut Trace::after(entry, log);
-        self.report_output(client, Output::new(OutputStream::Stdout, "^C\n".into()), trace);
-        self.exit_script(client, 130, trace);
     }
 }

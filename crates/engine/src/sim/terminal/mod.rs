@@ -16,6 +16,7 @@ mod files;
 mod gaps;
 mod image_tags;
 mod job;
+mod job_input;
 pub mod observed;
 pub mod procedure;
 mod processes;

@@ -132,11 +132,8 @@ impl ClassRoster {
             self.date_row(cells);
         }
         if self.is_canvas() {
-            return self.write(self.canvas_rows(
-                &rows,
-                &graded_rows,
-                [Some(score_column), feedback_column],
-            ));
+            let columns = [Some(score_column), feedback_column];
+            return self.write(self.canvas_rows(&rows, &graded_rows, columns));
         }
         let written_rows = rows.into_iter().enumerate().filter(|it| !omitted_rows.contains(&it.0));
         self.write(written_rows.map(|it| it.1).collect())

@@ -40,11 +40,8 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
         if traffic.is_none() && mode != TrafficMode::Off {
             return Button { label, reason: word(lang, "traffic-needs-key"), ..Button::default() };
         }
-        button(
-            label,
-            KeysMessage::Traffic(mode),
-            actions::traffic_commands(lang, run, traffic.as_ref()),
-        )
+        let commands = actions::traffic_commands(lang, run, traffic.as_ref());
+        button(label, KeysMessage::Traffic(mode), commands)
     };
     let other_key = hot_key.and_then(|hot| panel.hot_key(run, pinned).filter(|key| key != hot));
     let item =
@@ -69,11 +66,8 @@ pub(super) fn draw(session: &Session, run: &Run) -> TrafficView {
             item("traffic-replica-reads", from_replicas, toggle)
         }),
         keep_writing: sections.has(Section::KeepWriting).then(|| {
-            item(
-                "lab-writes",
-                is_writing,
-                Message::Operation(OperationMessage::Application(!is_writing)),
-            )
+            let toggle = Message::Operation(OperationMessage::Application(!is_writing));
+            item("lab-writes", is_writing, toggle)
         }),
         wait: (sections.has(Section::Wait) && pinned.is_some()).then(|| {
             item("traffic-wait", is_wait_on, Message::Keys(KeysMessage::Wait(!is_wait_on)))

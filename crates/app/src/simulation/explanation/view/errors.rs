@@ -104,16 +104,8 @@ pub(super) fn draw(
         link(label, Message::Navigate(Navigation::View(view)))
     });
     let title = word(lang, &format!("{id}.title"));
-    (
-        Explanation {
-            title,
-            line: line.into(),
-            paragraphs,
-            fields: Vec::new(),
-            links: hash.into_iter().chain(view).collect(),
-        },
-        lesson,
-    )
+    let links = hash.into_iter().chain(view).collect();
+    (Explanation { title, line: line.into(), paragraphs, fields: Vec::new(), links }, lesson)
 }
 
 /// An extra paragraph on atomic slot migration, if the version of the node that replied supports it.
