@@ -1,8 +1,8 @@
 //! Maps the addresses of a pasted cluster to addresses in the simulated network, and gives the nodes display names.
 //!
-//! IPv4 addresses are kept. IPv6, masked and missing addresses, and loopback mixed with other addresses, are replaced,
-//! and a note lists them. Nodes that share an address share a machine. A hostname is kept unless it is too long for
-//! Redis.
+//! Usable IPv4 addresses are kept. Others, such as IPv6, masked or missing ones, and loopback mixed with the rest, are
+//! replaced, and a note lists them. Nodes that share an address share a machine. A hostname is kept unless it is too
+//! long for Redis.
 
 use super::ParsedPaste;
 use super::note::{PasteNote, list, shortened};
@@ -39,7 +39,7 @@ pub(super) struct AddressMap {
 pub(super) struct Subnet {
     pub(super) base: Ipv4Addr,
     pub(super) bits: u8,
-    /// The gateway, if a node has its usual address.
+    /// Another address for the gateway, if a node occupies the usual one.
     pub(super) gateway: Option<Ipv4Addr>,
 }
 
@@ -179,7 +179,7 @@ fn is_usable_address(ip: &Ipv4Addr) -> bool {
     !matches!(ip.octets(), [0 | 127 | 224..=239 | 255, ..] | [_, 0, 0, 0] | [_, 255, 255, 255])
 }
 
-/// The smallest subnet that contains `fixed` (ascending, within one /8), a gateway, and room for `count` addresses in
+/// A subnet that contains `fixed` (ascending, within one /8), a gateway, and room for `count` addresses in
 /// total.
 fn subnet(fixed: &[Ipv4Addr], count: usize) -> Subnet {
     let (first, last) = (fixed[0].to_bits(), fixed[fixed.len() - 1].to_bits());

@@ -101,7 +101,7 @@ fn truncated_lines(words: &[PastedWord<'_>], has_full_ids: bool) -> BTreeSet<u32
     words.windows(3).filter(is_cut).map(|it| it[0].line).gather()
 }
 
-/// `M:` or `S:`.
+/// `M:`, or `S:` or `R:` for a replica.
 fn role(word: &str) -> Option<Flags> {
     // A colour code may have lost its escape character: `[0mM:`.
     match word.rsplit_once("[0m").map_or(word, |(_, kind)| kind) {

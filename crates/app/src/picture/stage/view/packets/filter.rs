@@ -1,5 +1,5 @@
-//! Decides which packets the ring shows. Except in a narrated lesson, routine messages appear only in the Sequence
-//! view. A client's packets are drawn as hops and streams instead.
+//! Decides which packets the ring shows. Most routine messages that arrive appear only in the Sequence view. A
+//! client's packets are drawn as hops and streams instead.
 
 use crate::Session;
 use crate::formats::part_view;
