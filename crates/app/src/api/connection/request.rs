@@ -141,7 +141,7 @@ fn rejection(text: &str, error: Option<serde_json::Error>) -> (u64, String) {
     };
     let message = match error {
         Some(error) if text.len() <= max_bytes => error.to_string().replace(UNLISTED, ""),
-        _ => format!("a request has at most {MAX_PLAIN_BYTES} bytes"),
+        _ => format!("a request has at most {max_bytes} bytes"),
     };
     (json["id"].as_u64().unwrap_or_default(), message)
 }
