@@ -351,7 +351,11 @@ impl File {
 /// The source folders of the shipped packages.
 fn product() -> Vec<&'static str> {
     let packages = PURE.into_iter().filter(|folder| *folder != "crates/server");
-    packages.chain(SUBSYSTEMS).chain(PAGE).chain(["crates/cli/src"]).collect()
+    packages
+        .chain(SUBSYSTEMS)
+        .chain(PAGE)
+        .chain(["crates/cli/src", "crates/upload-reader/src"])
+        .collect()
 }
 
 /// The workspace dependencies of `packages` whose names contain none of the `allowed` parts.

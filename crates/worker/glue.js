@@ -85,7 +85,7 @@ class Instance {
   }
 
   host() {
-    const takenText = (encoding) => new TextDecoder(encoding).decode(this.taken());
+    const takenText = () => new TextDecoder().decode(this.taken());
     const giveText = (text) => { this.tray = new TextEncoder().encode(text); };
     // An address above 2 GB arrives as a negative number.
     return {
@@ -97,7 +97,6 @@ class Instance {
         if (!(name in this.files)) throw new MissingFiles([name]);
         giveText(this.files[name]);
       },
-      decode_cp949: () => giveText(takenText('euc-kr')),
       panicked: () => { throw new Error(takenText()); },
       now: () => this.now(),
     };

@@ -6,19 +6,17 @@ import { screenshot, test } from './harness.mjs';
 import { embedScript, html, project, serve } from './site.mjs';
 
 const compose = project['docker-compose.yml'];
-/** A line with a Korean word, in CP949. */
-const cp949 = (before) => Buffer.concat([Buffer.from(before), Buffer.from('c7d1b1db0a', 'hex')]);
 
-test('a Compose file brings its configuration and .env, in Windows encodings', async ({ open }) => {
+test('a Compose file brings its configuration and .env, as Notepad saves them', async ({ open }) => {
   const page = await open({
     path: await serve({
       'index.html': html(`${embedScript}<slotlab-lab src="my lab/cluster.yml" script="set score 42"></slotlab-lab><script>
         globalThis.sizes = [];
         document.querySelector('slotlab-lab').addEventListener('ready', ({ detail }) => sizes.push(detail.state.nodes.length));
       </script>`),
-      'my lab/cluster.yml': Buffer.from(`\ufeff${compose.replace('./redis.conf', './${CONF}/redis.conf').replaceAll('\n', '\r\n')}`, 'utf16le'),
+      'my lab/cluster.yml': `\ufeff${compose.replace('./redis.conf', './${CONF}/redis.conf').replaceAll('\n', '\r\n')}`,
       'my lab/.env': 'CONF=conf\n',
-      'my lab/conf/redis.conf': cp949(`${project['redis.conf']}\nmasteruser `),
+      'my lab/conf/redis.conf': `${project['redis.conf']}\nmasteruser 한글\n`,
     }),
   });
   const run = (line) => page.evaluate((it) => document.querySelector('slotlab-lab').lab.run(it), line);

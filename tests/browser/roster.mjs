@@ -50,20 +50,18 @@ for (const viewport of [desktop, phone]) {
   });
 }
 
-test('the workbook reader is loaded only when a workbook is chosen, and a failed download is reported', async ({ open }) => {
+test('the reader of uploads is loaded only when a file is chosen, and a failed download is reported', async ({ open }) => {
   const requested = [];
-  const prepare = (context) => context.on('request', (it) => it.url().includes('pkg/workbook') && requested.push(it.url()));
+  const prepare = (context) => context.on('request', (it) => it.url().includes('pkg/upload_reader') && requested.push(it.url()));
   const page = await open({ prepare });
   await teacherTab(page, 'grade');
-  await page.locator('.collect input[type=file]').setInputFiles(file('page/rosters/moodle.csv'));
   await page.locator('#roster-title').click();
   const preview = page.getByRole('table', { name: 'Preview' });
-  await expect(preview).toContainText('Alpha One');
   expect(requested).toEqual([]);
 
   const choose = () => page.getByLabel('Choose a roster file').setInputFiles(file('page/rosters/korean.xlsx'));
   // The page repeats a failed download once by itself.
-  await page.route(/workbook_bg/, (route) => route.abort('aborted'), { times: 2 });
+  await page.route(/upload_reader_bg/, (route) => route.abort('aborted'), { times: 2 });
   await choose();
   await page.locator('#download-cancel').click();
   await expect(page.locator('#roster-status')).toContainText('could not be downloaded');

@@ -202,6 +202,11 @@ impl Backend {
                     article.receive(&text, &mut self.session);
                 }
             }
+            Request::ArticleWithZip(text, entries) => {
+                if let Some(article) = &mut self.article {
+                    article.receive_with_zip(&text, entries, &mut self.session);
+                }
+            }
         }
         self.animate_until = self.session.playback.wall_us + ANIMATION_LINGER_US;
         // Run an empty frame, so that the reply includes what the action starts. The state in between would flash for

@@ -8,9 +8,9 @@ use crate::notes::Notes;
 use slotlab_client_tools::compose::{self, Files, Severity};
 use slotlab_client_tools::paste::stored_gaps::outage_assumptions;
 use slotlab_client_tools::paste::{self, Listing, Summary};
-use slotlab_common::i18n::Lang;
-use slotlab_common::model::files::decode_text;
+use slotlab_common::i18n::{Lang, upload_error};
 use slotlab_common::model::{Profile, Spec};
+use slotlab_upload_reader::decode_text;
 use std::fs;
 use std::io::{self, Read};
 
@@ -37,7 +37,7 @@ fn listing(
     let (mut listing, mut warnings) = (Listing::default(), Vec::new());
     listing.server = server;
     for path in paths {
-        let file_listing = Listing::read(&text(path)?);
+        let file_listing = Listing::read(&text(path, lang)?);
         // With several files, a note's line number needs the file's name.
         let file = if 1 < paths.len() { format!("{path}: ") } else { String::new() };
         warnings.extend(
@@ -67,7 +67,7 @@ fn build(listing: &Listing, lang: Lang, notes: &Notes) -> Result<(Spec, Files), 
     built.ok_or_else(|| "none of its nodes can be simulated".into())
 }
 
-fn text(path: &str) -> Result<String, String> {
+fn text(path: &str, lang: Lang) -> Result<String, String> {
     let mut bytes = Vec::new();
     // Read one character more than the parser accepts, so that it detects the excess. UTF-16 needs two bytes for each,
     // and for its byte order mark.
@@ -77,6 +77,6 @@ fn text(path: &str) -> Result<String, String> {
         path => fs::File::open(path).and_then(|file| file.take(max_bytes).read_to_end(&mut bytes)),
     };
     read.map_err(|error| format!("{path}: {error}"))?;
-    // A terminal's log may hold binary data between the lines that matter.
-    Ok(decode_text(&bytes).unwrap_or_else(|_| String::from_utf8_lossy(&bytes).into_owned()))
+    let decoded = decode_text(&bytes);
+    decoded.map(|it| it.text).map_err(|error| format!("{path}: {}", upload_error(lang, &error)))
 }

@@ -1,23 +1,22 @@
 //! Reads a text file that the user named, in any encoding that the page accepts.
 
 use slotlab_common::i18n::{Lang, upload_error};
-use slotlab_common::model::files::{decode_project_file, decode_text};
+use slotlab_upload_reader::{Decoded, decode_text};
 use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
 /// The decoded text of a file of at most `max_bytes`. The error is the reason, without the path.
 pub(crate) fn read(path: &Path, max_bytes: u64) -> Result<String, String> {
-    decode_text(&read_bytes(path, max_bytes)?).map_err(|error| upload_error(Lang::En, &error))
+    Ok(read_decoded(path, max_bytes)?.text)
 }
 
 /// Like `read`, for a file of a Compose project, whose encoding can matter to the program that reads it.
 pub(crate) fn read_project_file(path: &Path, max_bytes: u64) -> Result<String, String> {
-    decode_project_file(&path.to_string_lossy(), &read_bytes(path, max_bytes)?)
-        .map_err(|error| upload_error(Lang::En, &error))
+    Ok(read_decoded(path, max_bytes)?.into_project_file(&path.to_string_lossy()))
 }
 
-fn read_bytes(path: &Path, max_bytes: u64) -> Result<Vec<u8>, String> {
+fn read_decoded(path: &Path, max_bytes: u64) -> Result<Decoded, String> {
     let too_large = || format!("too large: the limit is {} MB", max_bytes >> 20);
     if path.metadata().is_ok_and(|metadata| max_bytes < metadata.len()) {
         return Err(too_large());
@@ -28,5 +27,5 @@ fn read_bytes(path: &Path, max_bytes: u64) -> Result<Vec<u8>, String> {
     if max_bytes < read.map_err(|error| error.to_string())? as u64 {
         return Err(too_large());
     }
-    Ok(bytes)
+    decode_text(&bytes).map_err(|error| upload_error(Lang::En, &error))
 }

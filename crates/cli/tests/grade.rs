@@ -150,6 +150,7 @@ fn an_assignment_from_folders_zips_and_mail_becomes_one_gradebook_anywhere() {
         ]
     );
     assert!(account.starts_with("5 files: 3 graded, 1 duplicate, 1 unreadable\n"), "{account}");
+    assert!(account.contains("roster.txt is not UTF-8, and was read as UTF-16LE."), "{account}");
     assert!(account.contains("again.txt: ") && account.contains("photo.png: "), "{account}");
 }
 

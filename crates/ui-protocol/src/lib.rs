@@ -16,7 +16,6 @@ mod unload;
 pub mod update;
 pub mod view;
 mod wire_format;
-pub mod workbook;
 
 pub use packed::Packed;
 pub use unload::{UnloadEffects, UnloadUpdate};

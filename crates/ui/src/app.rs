@@ -147,7 +147,15 @@ impl Component for App {
                 self.port = Some(port);
                 self.connection.send(&Request::ConnectArticle);
             }
-            PageEvent::ArticleMessage(text) => self.connection.send(&Request::Article(text)),
+            PageEvent::ArticleMessage(text) => match transfer::source_zip(&text) {
+                Some(zip) => ctx.link().send_future(async move {
+                    PageEvent::ArticleZipRead(text, transfer::read_files(&[zip]).await)
+                }),
+                None => self.connection.send(&Request::Article(text)),
+            },
+            PageEvent::ArticleZipRead(text, entries) => {
+                self.connection.send(&Request::ArticleWithZip(text, entries));
+            }
             PageEvent::NewEngine => {
                 self.connection = connect_engine(ctx, &self.storage);
                 self.measure();

@@ -2,6 +2,7 @@
 //! files.
 
 use crate::port::ArticlePort;
+use slotlab_common::model::files::Upload;
 use slotlab_ui_kit::{browser, transfer};
 use slotlab_ui_protocol::links::{has_link, split_fragment, with_plain_separators};
 use slotlab_ui_protocol::messages::lab_store::LabId;
@@ -33,6 +34,8 @@ pub(super) enum PageEvent {
     ArticleConnected(ArticlePort),
     /// The article sent a message.
     ArticleMessage(String),
+    /// The zip in this message of the article has been unpacked.
+    ArticleZipRead(String, Vec<Upload>),
     /// The next component of the first view is due to be rendered.
     RenderNextComponent,
     /// The engine had stopped, and a new one is ready to connect.

@@ -7,7 +7,6 @@
 
 use slotlab_app::backend::HostMetrics;
 use slotlab_common::i18n;
-use slotlab_common::model::files::set_cp949_decoder;
 
 /// The imports, which `glue.js` implements.
 mod script {
@@ -21,8 +20,6 @@ mod script {
         pub(super) fn give(from: *const u8, length: usize);
         /// Replaces the name of a text resource in the buffer with its content.
         pub(super) safe fn text();
-        /// Converts the buffer from CP949 to UTF-8.
-        pub(super) safe fn decode_cp949();
         /// Throws a JavaScript error with the buffer as its message.
         pub(super) safe fn panicked();
         /// The wall-clock time in milliseconds.
@@ -44,7 +41,7 @@ pub(crate) fn write_buffer(bytes: &[u8]) {
     unsafe { script::give(bytes.as_ptr(), bytes.len()) };
 }
 
-/// Installs the hooks that report panics to the script, and that load texts and decode CP949 through it.
+/// Installs the hooks that report panics to the script, and that load texts through it.
 pub(crate) fn connect() {
     std::panic::set_hook(Box::new(|panic| {
         write_buffer(panic.to_string().as_bytes());
@@ -53,11 +50,6 @@ pub(crate) fn connect() {
     i18n::set_fetcher(|name| {
         write_buffer(name.as_bytes());
         script::text();
-        String::from_utf8(read_buffer()).expect("a TextEncoder writes UTF-8")
-    });
-    set_cp949_decoder(|bytes| {
-        write_buffer(bytes);
-        script::decode_cp949();
         String::from_utf8(read_buffer()).expect("a TextEncoder writes UTF-8")
     });
 }

@@ -8,7 +8,6 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::model::start::StartCommand;
 use slotlab_common::primitives::{Millis, Seed};
-use slotlab_engine::export;
 use slotlab_engine::sim::{Action, Place, World};
 
 pub(super) const COMPOSE: &str = "docker-compose.yml";
@@ -88,8 +87,7 @@ pub(super) fn pasted(input: &[u8]) {
 }
 
 pub(super) fn zip(input: &[u8]) {
-    _ = export::unzip(input).map(Files::without_common_folder);
-    _ = slotlab_common::model::files::decode_text(input);
+    _ = slotlab_upload_reader::read("upload", input);
 }
 
 fn read(mut files: Files, name: &str, input: &[u8]) -> Option<Spec> {

@@ -44,17 +44,17 @@ pub(super) const ENGINE: Program = Program {
 /// The two main programs.
 pub(super) const PROGRAMS: [Program; 2] = [PAGE, ENGINE];
 
-/// The page loads it only when the user opens a workbook.
-pub(super) const WORKBOOK_READER: Program = Program {
-    name: "workbook",
-    package: "slotlab-workbook-reader",
-    bin: "slotlab-workbook-reader",
+/// The page loads it only when a file is first chosen.
+pub(super) const UPLOAD_READER: Program = Program {
+    name: "upload_reader",
+    package: "slotlab-upload-reader",
+    bin: "slotlab-upload-reader",
     glue: Glue::Generated,
 };
 
 /// Every program in the page's `pkg` folder.
 pub(super) fn all_programs() -> impl Iterator<Item = Program> {
-    PROGRAMS.into_iter().chain([WORKBOOK_READER])
+    PROGRAMS.into_iter().chain([UPLOAD_READER])
 }
 
 impl Program {

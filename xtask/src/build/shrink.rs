@@ -7,7 +7,7 @@ use std::thread;
 
 use anyhow::Result;
 
-use super::bind::{PAGE, PROGRAMS, Program, WASM, WORKBOOK_READER};
+use super::bind::{PAGE, PROGRAMS, Program, UPLOAD_READER, WASM};
 use super::files;
 use crate::{progress, project, run, setup};
 
@@ -36,7 +36,7 @@ pub(super) fn programs(page: &Path) -> Result<()> {
     }
     setup::npm_packages()?;
     thread::scope(|scope| {
-        let running = [PAGE, WORKBOOK_READER].map(|it| scope.spawn(move || optimize(&it, page)));
+        let running = [PAGE, UPLOAD_READER].map(|it| scope.spawn(move || optimize(&it, page)));
         running.into_iter().try_for_each(|one| one.join().expect("it returns its errors"))
     })
 }

@@ -136,6 +136,21 @@ mod tests {
         assert!(has("slotlab-what-if") && !unwanted.into_iter().any(has), "{packages:#?}");
     }
 
+    #[test]
+    fn the_library_and_the_page_s_main_programs_have_no_reader_of_uploads() {
+        let readers =
+            ["slotlab-upload-reader", "chardetng", "encoding_rs", "mail-parser", "ssfmt", "zip"];
+        let found = |packages: &'static [&'static str], unwanted: &[&str]| {
+            let mut found = self::packages(&Build::new(packages, ""));
+            found.retain(|line| unwanted.iter().any(|name| line.split(' ').next() == Some(name)));
+            Vec::from_iter(found)
+        };
+        let tables = [&readers[..], &["csv", "roxmltree"]].concat();
+        assert_eq!(found(&["--package=slotlab", "--edges=normal"], &tables), [""; 0]);
+        let programs = &["--package=slotlab-ui", "--package=slotlab-worker", "--edges=normal"];
+        assert_eq!(found(programs, &readers), [""; 0]);
+    }
+
     /// Cargo compiles a package again, with all its dependents, for each set of features.
     #[test]
     fn all_tiers_share_their_compiled_libraries() {

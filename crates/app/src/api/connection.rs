@@ -29,6 +29,7 @@ use figure::WorkReply;
 use request::{ApiCommand, RunLine};
 use saved_work::{ResumeRequest, ResumedWork, SaveEvent};
 use serde::Serialize;
+use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::script::ScriptRequest;
 use slotlab_engine::sim::access::lacks_writes;
@@ -79,7 +80,16 @@ pub struct ArticleConnection {
 impl ArticleConnection {
     /// Receives a JSON request from the article, and runs or queues it.
     pub fn receive(&mut self, text: &str, session: &mut Session) {
-        match ApiRequest::read(text) {
+        self.receive_with_zip(text, Vec::new(), session);
+    }
+
+    /// Like [`ArticleConnection::receive`], with the entries of the zip in a `load` request, which the host has read.
+    pub fn receive_with_zip(&mut self, text: &str, entries: Vec<Upload>, session: &mut Session) {
+        let mut request = ApiRequest::read(text);
+        if let Ok(ApiRequest { command: ApiCommand::Load(load), .. }) = &mut request {
+            load.zip_entries = entries;
+        }
+        match request {
             Err((id, error)) => self.answer(id, ApiOutcome::Error { error }),
             Ok(request) if request.command.bypasses_queue() => return self.start(request, session),
             Ok(request) if MAX_WAITING <= self.queue.len() => {

@@ -3,6 +3,7 @@
 //! The frame's policy forbids requests to other origins, so the article's script downloads the files
 //! (`embed/parts/source-files.js`). If a project refers to more files, the reply names them, and the script
 //! repeats the request with those added. The session changes only when everything is there and valid.
+//! Files must be UTF-8, except in a zip, which the frame unpacks like an upload (`www/upload-reader.js`).
 
 use crate::Session;
 use crate::formats::{Assignment, Handout, parse_exercise};
@@ -18,7 +19,7 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use serde::Deserialize;
 use slotlab_client_tools::compose::{Files, Severity};
 use slotlab_common::i18n::{self, Lang, text, word};
-use slotlab_common::model::files::{Upload, UploadError, decode_text, normalize_path};
+use slotlab_common::model::files::{Upload, UploadError, normalize_path};
 use slotlab_common::model::history::MAX_FILES;
 use slotlab_engine::script;
 use slotlab_engine::timeline::{Recording, RecordingError};
@@ -43,6 +44,9 @@ pub(super) struct LoadRequest {
     script: String,
     #[serde(default)]
     at: String,
+    /// If the file in `src` is a zip, its entries. The engine has no zip reader, so its host supplies them.
+    #[serde(skip)]
+    pub(super) zip_entries: Vec<Upload>,
 }
 
 #[derive(Debug, Deserialize)]
@@ -67,7 +71,7 @@ pub(super) enum LoadError {
 
 impl LoadRequest {
     pub(super) fn apply(self, session: &mut Session) -> Result<(), LoadError> {
-        let source = read(session.page.lang, &self.files)?;
+        let source = read(session.page.lang, &self.files, self.zip_entries)?;
         let texts = self.files.iter().flat_map(|it| [&*it.path, &it.data]);
         let texts: Vec<&str> = texts.chain([&*self.script, &self.at]).collect();
         session.embed.frame.source = Some(checksum(&texts.join("\n")));
@@ -95,17 +99,24 @@ impl Download {
     }
 
     fn text(&self, lang: Lang) -> Result<String, LoadError> {
-        decode_text(&self.bytes(lang)?).map_err(|error| unreadable(lang, &self.path, &error))
+        let bytes = self.bytes(lang)?;
+        let text = str::from_utf8(&bytes).ok().filter(|text| !text.contains('\0'));
+        let text = text.ok_or_else(|| unreadable(lang, &self.path, &UploadError::NotUtf8))?;
+        Ok(text.trim_start_matches('\u{feff}').to_owned())
     }
 }
 
-fn read(lang: Lang, downloads: &[Download]) -> Result<EmbedSource, LoadError> {
+fn read(
+    lang: Lang,
+    downloads: &[Download],
+    zip_entries: Vec<Upload>,
+) -> Result<EmbedSource, LoadError> {
     let Some((main, others)) = downloads.split_first() else {
         return Err(LoadError::Failed("load needs at least one file".to_owned()));
     };
-    let (name, bytes) = (main.path.as_str(), main.bytes(lang)?);
-    if bytes.starts_with(b"PK") {
-        return project(lang, name, unzip(lang, name, &bytes)?);
+    let name = main.path.as_str();
+    if !zip_entries.is_empty() {
+        return project(lang, name, zipped_files(lang, name, zip_entries)?);
     }
     let content = main.text(lang)?;
     match Handout::read(&content) {
@@ -129,8 +140,8 @@ fn read(lang: Lang, downloads: &[Download]) -> Result<EmbedSource, LoadError> {
     }
 }
 
-fn unzip(lang: Lang, name: &str, bytes: &[u8]) -> Result<Files, LoadError> {
-    let (files, skipped) = project_files(Upload::read(name, bytes));
+fn zipped_files(lang: Lang, name: &str, entries: Vec<Upload>) -> Result<Files, LoadError> {
+    let (files, skipped) = project_files(entries);
     let files = files.without_common_folder();
     match skipped.first() {
         _ if files.compose_file().is_some() => Ok(files),

@@ -157,7 +157,7 @@ pub(super) fn choose(lang: Lang, grader: &mut Grader, choice: RosterChoice) {
 
 /// The sheet that was just loaded as the roster, if it is a worksheet whose rows hold hand-ins.
 pub fn worksheet_with_hand_ins<'a>(grader: &Grader, sheets: &'a [Upload]) -> Option<&'a Upload> {
-    let Some(RosterFile::Read(path, _)) = &grader.roster_file else { return None };
+    let Some(RosterFile::Read { path, .. }) = &grader.roster_file else { return None };
     let sheet = sheets.iter().find(|it| it.path == *path)?;
     (grader.roster().is_worksheet() && holds_hand_in(sheet.text.as_ref().ok()?)).then_some(sheet)
 }

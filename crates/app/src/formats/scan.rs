@@ -1,11 +1,12 @@
 //! Finds students' hand-in links in text that went through email or chat.
 //!
-//! Line wrapping, quote marks, percent-encoding, quoted-printable, base64 MIME parts and HTML are undone first.
+//! Line wrapping, quote marks, percent-encoding and HTML are undone first. `slotlab-upload-reader` has already decoded
+//! the parts of a saved mail.
 //! Invariant: anything that begins like a hand-in is returned, readable or not.
 
 use super::hand_in::{HAND_IN, HandInError, MAX_TEXT_BYTES};
 use super::submission::Submission;
-use base64::prelude::{BASE64_STANDARD, Engine};
+use percent_encoding::percent_decode_str;
 
 /// A hand-in link in a text.
 #[derive(Debug)]
@@ -20,18 +21,18 @@ pub(crate) struct FoundLink {
 }
 
 const WORD: &str = "handin";
-/// The spellings of the `=` after [`WORD`], each with the prefix of the hex escapes in the rest of such a link.
-const SEPARATORS: [(&str, &str); 10] = [
-    ("==3D", "="),
-    ("=3D", "="),
-    ("=", "%"),
-    ("%3D", "%"),
-    ("%253D", "%25"),
-    ("-3D", "-"),
-    ("&#61;", "%"),
-    ("&#x3D;", "%"),
-    ("&equals;", "%"),
-    ("\\u003d", "%"),
+/// The spellings of the `=` after [`WORD`], each with what stands for `%` in the rest of such a link.
+const SEPARATORS: [(&str, char); 10] = [
+    ("==3D", '='),
+    ("=3D", '='),
+    ("=", '%'),
+    ("%3D", '%'),
+    ("%253D", '%'),
+    ("-3D", '-'),
+    ("&#61;", '%'),
+    ("&#x3D;", '%'),
+    ("&equals;", '%'),
+    ("\\u003d", '%'),
 ];
 /// Markup that mail programs put into long words.
 const BREAK_TAGS: [&str; 6] = ["<wbr>", "<wbr/>", "<wbr />", "<br>", "<br/>", "<br />"];
@@ -40,19 +41,13 @@ const CONTEXT_CHARS: usize = 40;
 
 /// The hand-in links in a text, in their order.
 pub(crate) fn find_links(text: &str) -> Vec<FoundLink> {
-    let mut found = scan(text);
-    found.extend(base64_parts(text).iter().flat_map(|part| scan(part)));
-    found
-}
-
-fn scan(text: &str) -> Vec<FoundLink> {
     let text =
         BREAK_TAGS.iter().fold(text.replace("\r\n", "\n"), |text, tag| text.replace(tag, ""));
     let lines: Vec<&str> = text.split(['\n', '\r']).collect();
     let (joined, line_starts) = join(&lines);
-    let marks: Vec<(usize, usize, &str)> =
+    let marks: Vec<(usize, usize, char)> =
         joined.match_indices(WORD).filter_map(|(at, _)| mark(&joined, at)).collect();
-    let link = |(nth, &(at, payload_at, escape)): (usize, &(usize, usize, &str))| {
+    let link = |(nth, &(at, payload_at, escape)): (usize, &(usize, usize, char))| {
         let end = marks.get(nth + 1).map_or(joined.len(), |next| next.0);
         let link = format!("{HAND_IN}{}", payload(&joined[payload_at..end], escape));
         let line = line_starts.partition_point(|start| *start <= at);
@@ -77,7 +72,7 @@ fn join(lines: &[&str]) -> (String, Vec<usize>) {
         starts.push(joined.len());
         let line = line.trim_start_matches(|c| c == '>' || c == '|' || is_invisible(c));
         joined.extend(line.chars().filter(|c| !is_invisible(*c)));
-        // The soft line break of quoted-printable.
+        // In a mail's pasted source, a wrapped line ends with `=`.
         if joined.ends_with('=') && !joined.ends_with(HAND_IN) {
             joined.pop();
         }
@@ -86,35 +81,28 @@ fn join(lines: &[&str]) -> (String, Vec<usize>) {
 }
 
 /// If a link begins at `at`, returns that offset, the offset of its payload, and its escape prefix.
-fn mark(text: &str, at: usize) -> Option<(usize, usize, &'static str)> {
+fn mark(text: &str, at: usize) -> Option<(usize, usize, char)> {
     let rest = &text[at + WORD.len()..];
-    let follows = |(separator, _): &&(&str, &str)| {
+    let follows = |(separator, _): &&(&str, char)| {
         rest.get(..separator.len()).is_some_and(|start| start.eq_ignore_ascii_case(separator))
     };
     let (separator, escape) = SEPARATORS.iter().find(follows)?;
-    Some((at, at + WORD.len() + separator.len(), escape))
+    Some((at, at + WORD.len() + separator.len(), *escape))
 }
 
 /// The version, its dot and the base64url characters at the start of `rest`.
-fn payload(mut rest: &str, escape: &str) -> String {
-    let (mut payload, mut has_dot) = (String::new(), false);
-    while let Some(first) = rest.chars().next().filter(|_| payload.len() <= MAX_TEXT_BYTES) {
-        let hex = rest.strip_prefix(escape).and_then(|rest| rest.get(..2));
-        let (c, length) = match hex.and_then(|hex| u8::from_str_radix(hex, 16).ok()) {
-            Some(byte) => (char::from(byte), escape.len() + 2),
-            None => (first, first.len_utf8()),
-        };
-        rest = &rest[length..];
-        match c {
-            '.' if !has_dot => has_dot = true,
-            '-' | '_' | '0'..='9' | 'a'..='z' | 'A'..='Z' => {}
-            // A link that was wrapped and then percent-encoded.
-            '\r' | '\n' | ' ' => continue,
-            _ => break,
-        }
-        payload.push(c);
-    }
-    payload
+fn payload(rest: &str, escape: char) -> String {
+    let rest = rest.replace(escape, "%");
+    // A link that passed through two redirectors is encoded twice.
+    let once = percent_decode_str(&rest).decode_utf8_lossy();
+    let mut has_dot = false;
+    let is_payload = |byte: &u8| match byte {
+        b'.' => !std::mem::replace(&mut has_dot, true),
+        _ => byte.is_ascii_alphanumeric() || b"-_".contains(byte),
+    };
+    // A link that was wrapped and then percent-encoded has white space again.
+    let bytes = percent_decode_str(&once).filter(|byte| !byte.is_ascii_whitespace());
+    bytes.take_while(is_payload).take(MAX_TEXT_BYTES + 1).map(char::from).collect()
 }
 
 /// Joining lines appends the following words to a link. zlib stops at the end of its stream, so they only have to
@@ -141,28 +129,9 @@ fn context(lines: &[&str]) -> String {
     context.chars().take(CONTEXT_CHARS).collect()
 }
 
-/// The decoded base64 bodies and attachments of a saved mail.
-fn base64_parts(text: &str) -> Vec<String> {
-    let is_header = |line: &str| {
-        line.split_once(':').is_some_and(|(name, value)| {
-            name.eq_ignore_ascii_case("content-transfer-encoding")
-                && value.trim().eq_ignore_ascii_case("base64")
-        })
-    };
-    let (mut lines, mut parts) = (text.lines().map(str::trim), Vec::new());
-    while lines.any(is_header) {
-        let body = lines.by_ref().skip_while(|line| !line.is_empty()).skip(1);
-        let body: String =
-            body.take_while(|line| !line.is_empty() && !line.starts_with("--")).collect();
-        let bytes = BASE64_STANDARD.decode(body).unwrap_or_default();
-        parts.extend(slotlab_common::model::files::decode_text(&bytes));
-    }
-    parts
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{BASE64_STANDARD, Engine, HandInError, find_links};
+    use super::{HandInError, find_links};
     use crate::formats::HandIn;
 
     const NAMES: [&str; 3] = ["Ada", "Grace Hopper", "Linus T."];
@@ -195,16 +164,12 @@ mod tests {
 
     #[test]
     fn encoded_links_are_found() {
-        let encodings: [fn(&str) -> String; 6] = [
+        let encodings: [fn(&str) -> String; 5] = [
             |link| link.replace('#', "%23").replace('=', "%3D") + "&data=05",
             |link| link.replace('=', "%3d").replace('.', "%2E").replace('-', "%2D"),
             |link| link.replace('#', "%2523").replace('=', "%253D"),
             |link| link.replace('-', "-2D").replace('_', "-5F").replace('=', "-3D") + "&d=x",
             |link| wrap(&link.replace('=', "=3D"), 75, "=\r\n"),
-            |link| {
-                let body = wrap(&BASE64_STANDARD.encode(link), 76, "\r\n");
-                format!("Content-Transfer-Encoding: base64\r\nX: y\r\n\r\n{body}\r\n--end")
-            },
         ];
         for encode in encodings {
             assert_eq!(names(&links().map(|link| encode(&link)).join("\n")), NAMES);

@@ -1,7 +1,7 @@
 //! Collects chosen or dropped files into one project, and reports those that had to be skipped.
 
 use crate::warnings::SkipReason;
-use slotlab_common::model::files::{Files, Upload, normalize_path};
+use slotlab_common::model::files::{Files, Upload, UploadError, normalize_path};
 use slotlab_common::model::history::MAX_FILES;
 use slotlab_common::primitives::order::Arrange;
 
@@ -26,6 +26,19 @@ pub(crate) fn project_files(mut uploads: Vec<Upload>) -> (Files, Vec<(String, Sk
         skipped.push((path, reason));
     }
     (files, skipped)
+}
+
+/// The uploads with each workbook as one file that is not text, for where no table is expected.
+pub(crate) fn without_sheets(mut uploads: Vec<Upload>) -> Vec<Upload> {
+    const EXTENSION: &str = ".xlsx";
+    for upload in &mut uploads {
+        if let Some(at) = upload.path.to_ascii_lowercase().find(&format!("{EXTENSION}:")) {
+            upload.path.truncate(at + EXTENSION.len());
+            upload.text = Err(UploadError::NotText);
+        }
+    }
+    uploads.dedup_by(|a, b| a.path.to_ascii_lowercase().ends_with(EXTENSION) && a == b);
+    uploads
 }
 
 /// The path of a file within a chosen zip archive, if it comes from one. Its entries are unpacked beside the other

@@ -17,7 +17,7 @@ use crate::labs::opening::{Opening, RecordingOrigin, is_cluster, is_compose};
 use crate::labs::storage::ReadError;
 use crate::labs::undo::history::Transition;
 use crate::labs::undo::user_action::UserAction;
-use crate::labs::uploads::project_files;
+use crate::labs::uploads::{project_files, without_sheets};
 use crate::lessons::saved_progress::SavedProgress;
 use crate::simulation::run::Run;
 use crate::simulation::server_version;
@@ -229,7 +229,7 @@ impl Session {
         if self.page.dialog == Some(Dialog::Classroom) {
             return self.update_classroom(ClassroomMessage::Files(uploads));
         }
-        let uploads = slotlab_ui_protocol::workbook::without_sheets(uploads);
+        let uploads = without_sheets(uploads);
         if self.shows_key_list() {
             let (hashing, mut cx) = self.hashing();
             let skipped = hashing.take_uploads(uploads, &mut cx);

@@ -1,6 +1,6 @@
 //! Finds the exercises for `slotlab grade`: the built-in lessons, and those that `--exercise` names.
 
-use super::inputs::text_of;
+use crate::text_file;
 use include_dir::{Dir, include_dir};
 use slotlab_app::formats::assignment::AssignmentError;
 use slotlab_app::formats::handout::parse_exercise;
@@ -8,7 +8,7 @@ use slotlab_app::formats::lesson::Lesson;
 use slotlab_app::formats::library::LessonLibrary;
 use slotlab_app::formats::{Assignment, Handout};
 use slotlab_common::i18n::Lang;
-use slotlab_common::model::files::Upload;
+use slotlab_common::model::files::{MAX_FILE_BYTES, Upload};
 use std::path::Path;
 
 static LESSONS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/$SLOTLAB_ASSETS/www/lessons");
@@ -31,7 +31,12 @@ pub(super) fn find(
     if which == "course" && !is_file {
         return Ok((library.course_excerpts(hand_ins), None));
     }
-    let text = if is_file { text_of(Path::new(which))? } else { which.to_owned() };
+    let text = if is_file {
+        text_file::read(Path::new(which), MAX_FILE_BYTES as u64)
+            .map_err(|error| format!("{which}: {error}"))?
+    } else {
+        which.to_owned()
+    };
     let shown_name: String = which.chars().take(if is_file { usize::MAX } else { 60 }).collect();
     if is_file && text.trim().is_empty() {
         return Err(format!("{shown_name}: the file is empty"));

@@ -2,8 +2,8 @@
 //! it is reported and the others are still graded.
 
 use slotlab_app::classroom::view::command_line::submitters::names_submitter;
-use slotlab_common::model::files::{Upload, UploadBatch, UploadError, decode_text, is_ignored};
-use slotlab_ui_protocol::workbook;
+use slotlab_common::model::files::{Upload, UploadError, is_ignored};
+use slotlab_upload_reader::{UploadBatch, decode};
 use std::collections::BTreeSet;
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, File};
@@ -56,12 +56,6 @@ pub(super) fn sheets_of(path: &Path) -> Result<Vec<Upload>, String> {
     Ok(batch.finish())
 }
 
-/// The text of one file.
-pub(super) fn text_of(path: &Path) -> Result<String, String> {
-    let bytes = fs::read(path).map_err(|error| format!("{}: {error}", path.display()))?;
-    decode_text(&bytes).map_err(|_| format!("{}: it is not a text file", path.display()))
-}
-
 /// Reads a folder recursively. `visited` prevents cycles through symbolic links.
 fn read_folder(
     folder: &Path,
@@ -108,14 +102,12 @@ fn modified(path: &Path) -> Option<u64> {
 fn read_from(source: std::io::Result<impl Read>, shown_name: &str, batch: &mut UploadBatch) {
     let mut bytes = Vec::new();
     match source.and_then(|source| source.take(MAX_READ_BYTES).read_to_end(&mut bytes)) {
-        Ok(_) => workbook::add_file(batch, shown_name, &bytes),
+        Ok(_) => batch.add(shown_name, &bytes),
         Err(_) => batch.reject(shown_name, UploadError::Unreadable),
     }
 }
 
 /// Decodes a file name, which may not be UTF-8: unpacking a Korean Windows zip on another system leaves names in CP949.
 fn name(name: &OsStr) -> String {
-    let decode =
-        || decode_text(name.as_encoded_bytes()).unwrap_or_else(|_| name.display().to_string());
-    name.to_str().map_or_else(decode, str::to_owned)
+    decode(name.as_encoded_bytes()).text
 }

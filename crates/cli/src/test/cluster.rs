@@ -12,9 +12,11 @@ use slotlab_app::api::connection::block::BlockReply;
 use slotlab_app::article::header::BlockOptions;
 use slotlab_app::effects::BrowserState;
 use slotlab_client_tools::compose;
+use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
+use slotlab_upload_reader::is_zip;
 use std::io::ErrorKind;
 use std::path::Path;
 
@@ -58,7 +60,7 @@ impl Cluster {
         if let Some(source) = source {
             cluster.load(&source, options, site)?;
         }
-        let state = cluster.request(json!({ "do": "state" }));
+        let state = cluster.request(json!({ "do": "state" }), Vec::new());
         cluster.error.take().or(state.err()).map_or(Ok(cluster), Err)
     }
 
@@ -66,7 +68,7 @@ impl Cluster {
     pub(super) fn prepare(&mut self, runner: &BlockRunner) -> Result<(), String> {
         runner.prepare(&mut self.session)?;
         // Any request waits for a lab that is starting again.
-        self.request(json!({ "do": "state" })).map(drop)
+        self.request(json!({ "do": "state" }), Vec::new()).map(drop)
     }
 
     /// For each command of a block its reply, or why it cannot run.
@@ -103,7 +105,7 @@ impl Cluster {
             }
             let (script, at) = (option("script"), option("at"));
             let request = json!({ "do": "load", "files": files, "script": script, "at": at });
-            missing = strings(&self.request(request)?["missing"]);
+            missing = strings(&self.request(request, zip_entries(&files[0]))?["missing"]);
         }
         self.pin_error().map_or(Ok(()), |error| Err(format!("{source}: {error}")))
     }
@@ -116,9 +118,9 @@ impl Cluster {
         Some(diagnostic.localize(self.session.page.lang).description)
     }
 
-    fn request(&mut self, mut request: Value) -> Result<Value, String> {
+    fn request(&mut self, mut request: Value, zip_entries: Vec<Upload>) -> Result<Value, String> {
         request["id"] = 1.into();
-        self.connection.receive(&request.to_string(), &mut self.session);
+        self.connection.receive_with_zip(&request.to_string(), zip_entries, &mut self.session);
         loop {
             let mut reply = None;
             for message in self.connection.take_outgoing(&mut self.session) {
@@ -149,6 +151,15 @@ fn read_file(path: &Path, name: &str, budget: &mut u64) -> Result<Value, String>
     *budget = budget.saturating_sub(bytes.len() as u64);
     let (data, tried) = (BASE64.encode(bytes), path.to_string_lossy());
     Ok(json!({ "path": name, "status": status, "data": data, "tried": tried }))
+}
+
+/// The entries of a file from [`read_file`], if it is a zip.
+fn zip_entries(file: &Value) -> Vec<Upload> {
+    let field = |name: &str| file[name].as_str().unwrap_or_default();
+    match BASE64.decode(field("data")) {
+        Ok(bytes) if is_zip(&bytes) => slotlab_upload_reader::read(field("path"), &bytes),
+        _ => Vec::new(),
+    }
 }
 
 fn strings(list: &Value) -> Vec<String> {

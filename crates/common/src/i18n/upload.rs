@@ -1,8 +1,7 @@
 //! Formats the reason why an uploaded file could not be read.
 
 use super::{Lang, text};
-use crate::model::files::UploadError;
-use crate::model::files::upload::{MAX_FILE_BYTES, MAX_FILES, MAX_ZIP_BYTES, MAX_ZIP_DEPTH};
+use crate::model::files::{MAX_FILE_BYTES, MAX_UPLOADS, MAX_ZIP_BYTES, MAX_ZIP_DEPTH, UploadError};
 
 /// The reason as a phrase that follows the file's name: `photo.png (not a text file)`.
 pub fn upload_error(lang: Lang, error: &UploadError) -> String {
@@ -18,12 +17,15 @@ pub fn upload_error(lang: Lang, error: &UploadError) -> String {
         UploadError::BatchTooLarge => "upload-batch-too-large",
         UploadError::TooManyFiles => "upload-too-many",
         UploadError::ReaderUnavailable => "upload-reader-unavailable",
+        UploadError::Utf16WithoutBom => "upload-utf16-without-bom",
+        UploadError::NotUtf8 => "upload-not-utf8",
+        UploadError::RepeatedNames => "upload-repeated-names",
     };
     let limits = [
         ("file", (MAX_FILE_BYTES >> 20).into()),
         ("zip", (MAX_ZIP_BYTES >> 20).into()),
         ("depth", MAX_ZIP_DEPTH.into()),
-        ("files", MAX_FILES.into()),
+        ("files", MAX_UPLOADS.into()),
     ];
     text(lang, id, &limits)
 }

@@ -2,19 +2,14 @@
 //!
 //! Start with [`Files`], the input of `compose::read`.
 
-mod archive;
-mod encoding;
 mod encoding_mark;
 mod error;
-mod unzip;
-pub(crate) mod upload;
+mod upload;
 mod zip;
 
-pub use encoding::{decode_text, set_cp949_decoder};
-pub use encoding_mark::{Encoding, decode_project_file, split_encoding};
+pub use encoding_mark::{Encoding, mark_encoding, split_encoding};
 pub use error::UploadError;
-pub use unzip::unzip;
-pub use upload::{Upload, UploadBatch};
+pub use upload::{MAX_FILE_BYTES, MAX_UPLOADS, MAX_ZIP_BYTES, MAX_ZIP_DEPTH, Upload};
 pub use zip::zip;
 
 use crate::primitives::order::Gather;

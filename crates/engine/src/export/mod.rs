@@ -13,7 +13,7 @@ mod steps;
 mod typed;
 
 pub use log::cell;
-pub use slotlab_common::model::files::{unzip, zip};
+pub use slotlab_common::model::files::zip;
 
 use crate::sim::{Entry, World};
 use slotlab_client_tools::compose::Files;

@@ -3,6 +3,7 @@
 
 use slotlab_client_tools::compose::{self, Diagnostic, DiagnosticCode, Files, LoadedProject, labs};
 use slotlab_common::i18n::Lang;
+use slotlab_common::model::files::{Encoding, mark_encoding};
 use slotlab_common::model::spec::{Container, Program};
 use slotlab_common::primitives::{Millis, Seed};
 use slotlab_engine::sim::{ContainerEvent, Entry, EntryKind, World};
@@ -106,12 +107,11 @@ fn add_folder(files: &mut Files, path: &Path, under: &str) {
         let name = format!("{under}{}", entry.file_name().to_string_lossy());
         if entry.path().is_dir() {
             add_folder(files, &entry.path(), &format!("{name}/"));
-        } else if name == ".env" {
-            let bytes = fs::read(entry.path()).expect("a file");
-            files.insert(
-                &name,
-                slotlab_common::model::files::decode_project_file(&name, &bytes).expect("text"),
-            );
+        } else if name == ".env"
+            && let [0xff, 0xfe, utf16 @ ..] = &fs::read(entry.path()).expect("a file")[..]
+        {
+            let text = String::from_utf16le(utf16).expect("a text");
+            files.insert(&name, mark_encoding(&name, Encoding::Utf16, text));
         } else if name != "expected.txt" {
             files.insert_bytes(&name, &fs::read(entry.path()).expect("a file"));
         }

@@ -1,8 +1,6 @@
 //! Tests the files of an exported lab. `tests/live/export.rs` runs them with real programs.
 
 use crate::support::export::{run, text};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 use slotlab_client_tools::compose::{Files, labs};
 use slotlab_common::i18n::Lang;
 use slotlab_engine::export;
@@ -46,34 +44,6 @@ fn the_packed_folder_holds_every_file() {
     }
     assert_eq!(&packed[at..at + 4], b"PK\x01\x02");
     assert_eq!(number(packed.len() - 12, 2), files.len());
-}
-
-#[test]
-fn a_zip_from_any_tool_can_be_imported() {
-    let files = run();
-    let back = export::unzip(&export::zip(&files)).expect("it is a zip");
-    assert_eq!(back.iter().count(), files.len());
-    for (path, text) in &files {
-        assert_eq!(back.get(path), Some(text.as_str()), "{path}");
-    }
-    // Info-ZIP 3.0, of a folder: `printf 'port 1\n' > lab/a.conf; zip -rX lab.zip lab; base64 lab.zip`.
-    const THEIRS: &str = "\
-        UEsDBAoAAAAAADpVlF0AAAAAAAAAAAAAAAAEAAAAbGFiL1BLAwQKAAAAAAA6VZRd8p4s8QcAAAAHAAAACgAAAGxhYi9h\
-        LmNvbmZwb3J0IDEKUEsBAh4DCgAAAAAAOlWUXQAAAAAAAAAAAAAAAAQAAAAAAAAAAAAQAO1BAAAAAGxhYi9QSwECHgMK\
-        AAAAAAA6VZRd8p4s8QcAAAAHAAAACgAAAAAAAAABAAAApIEiAAAAbGFiL2EuY29uZlBLBQYAAAAAAgACAGoAAABRAAAA\
-        AAA=";
-    let theirs = STANDARD.decode(THEIRS).expect("base64");
-    let back = export::unzip(&theirs).expect("it is a zip");
-    assert_eq!(back.iter().collect::<Vec<_>>(), [("lab/a.conf", "port 1\n")]);
-    // A truncated or corrupted archive must not cause a panic.
-    let whole = export::zip(&files);
-    for at in (0..whole.len()).step_by(97) {
-        let mut broken = whole.clone();
-        broken[at] ^= 0x5a;
-        export::unzip(&broken);
-        export::unzip(&whole[at..]);
-        export::unzip(&whole[..at]);
-    }
 }
 
 /// The `lab.sh` of a run of the lab `three-hosts` with these directives.

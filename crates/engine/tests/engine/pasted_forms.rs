@@ -4,7 +4,6 @@ use serde_json::Value;
 use slotlab_client_tools::compose;
 use slotlab_client_tools::paste::{self, lab};
 use slotlab_common::i18n::Lang;
-use slotlab_common::model::files::decode_text;
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::topology::NodeLine;
 use slotlab_common::primitives::{Millis, Rng, Seed};
@@ -56,7 +55,11 @@ fn every_case_opens_as_expected() {
     for folder in folders.iter().map(fs::DirEntry::path) {
         let read = |name| fs::read(folder.join(name)).expect("a file of the case");
         let expect: Value = serde_json::from_slice(&read("expect.json")).expect("JSON");
-        let world = after_a_minute(&decode_text(&read("state.txt")).expect("a text"), 1);
+        let state = match &read("state.txt")[..] {
+            [0xff, 0xfe, utf16 @ ..] => String::from_utf16le_lossy(utf16),
+            utf8 => String::from_utf8_lossy(utf8).into_owned(),
+        };
+        let world = after_a_minute(&state, 1);
         // In a partly broken cluster the views differ. `crates/cli/tests/cases.rs` checks the one that knows most.
         let check = &expect["check"];
         if check["args"][0].is_null() && check["exit"][1] == 2 && expect["state"] != "fail" {
@@ -163,9 +166,7 @@ fn disguised(text: &str, rng: &mut Rng) -> String {
             text = text.replace(from, to);
         }
     }
-    let with_mark = format!("\u{feff}{text}");
-    let utf16: Vec<u8> = with_mark.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    [text, with_mark, decode_text(&utf16).expect("a text")][rng.below(3) as usize].clone()
+    if rng.below(3) == 1 { format!("\u{feff}{text}") } else { text }
 }
 
 #[test]

@@ -60,6 +60,8 @@ pub enum Request {
     ConnectArticle,
     /// The article sent this JSON.
     Article(String),
+    /// The article sent this `load` request, whose zip has these entries.
+    ArticleWithZip(String, Vec<slotlab_common::model::files::Upload>),
 }
 
 impl_wire_format!(Request);

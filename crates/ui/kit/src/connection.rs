@@ -118,7 +118,9 @@ impl Connection {
             Request::Message(Message::Lessons(LessonsMessage::Fetched(..))) => {
                 PendingRequest::Lessons
             }
-            Request::ConnectArticle | Request::Article(_) => PendingRequest::Call,
+            Request::ConnectArticle | Request::Article(_) | Request::ArticleWithZip(..) => {
+                PendingRequest::Call
+            }
             _ if browser::is_input() => PendingRequest::TextInput,
             _ if browser::is_typing() => PendingRequest::FieldAction,
             _ => PendingRequest::UserAction,

@@ -16,4 +16,4 @@ pub use download::{
     SINGLE_FILE_NAME, save, save_bytes, save_lab, save_picture, save_scorm, save_view,
 };
 pub use fetch::fetch_lessons;
-pub use upload::{upload_chosen, upload_dropped};
+pub use upload::{read_files, source_zip, upload_chosen, upload_dropped};

@@ -6,6 +6,8 @@ roster-file = Choose a roster file
 roster-file-kind = { $file } cannot be read as a roster. Save it as CSV, or as .xlsx without a password.
 roster-file-empty = No student was found in the roster file.
 roster-too-large = The roster is too large (at most { $size } MiB). Remove the columns that you do not need.
+roster-unclosed-quote = Line { $line } of the roster has a quotation mark (") that is not closed. Close it or remove it.
+roster-encoding = { $file } is not UTF-8, and was read as { $encoding }. If a name looks wrong, save the file as CSV UTF-8.
 roster-count = The roster has { $count ->
         [one] 1 student
        *[other] { $count } students

@@ -135,7 +135,9 @@ impl Grader {
         let table = (2 <= ClassRoster::known_headers(text))
             .then(|| Directory::new(Arc::new(ClassRoster::new(text, &RosterOptions::default()))));
         let is_worksheet = table.as_ref().is_some_and(|it| it.roster.is_worksheet());
-        let rows = table.as_ref().map(row_links).unwrap_or_default();
+        // After an unclosed quote, one row holds the links of several students.
+        let intact_table = table.as_ref().filter(|it| it.roster.sheet.unclosed_quote.is_none());
+        let rows = intact_table.map(row_links).unwrap_or_default();
         let mut links = Vec::new();
         if !is_worksheet {
             self.add_handouts(path, text);

@@ -1,7 +1,7 @@
 //! Reads the roster, the students whom a teacher expects, from a table or a list of names.
 //!
 //! Only the text and the teacher's choices are saved; the rest is derived from them. Files are decoded in
-//! `model::files` and `slotlab_ui_protocol::workbook`, and the messages are in `view::gradebook::roster`.
+//! `slotlab-upload-reader`, and the messages are in `view::gradebook::roster`.
 
 mod columns;
 mod composition;
@@ -87,6 +87,8 @@ pub(crate) enum RosterError {
     Overwrites(usize),
     InvalidPoints,
     TooLarge,
+    /// A quote in this line is not closed.
+    UnclosedQuote(usize),
 }
 
 #[derive(Debug, Default)]
@@ -118,6 +120,10 @@ impl ClassRoster {
             && scale::MaxPoints::parse_typed(&options.points).is_none()
         {
             roster.errors.push(RosterError::InvalidPoints);
+        }
+        if let Some(line) = roster.sheet.unclosed_quote {
+            // Other errors may only follow from it.
+            roster.errors = vec![RosterError::UnclosedQuote(line)];
         }
         roster
     }
@@ -227,7 +233,7 @@ impl ClassRoster {
 
 #[cfg(test)]
 mod tests {
-    use super::{ClassRoster, RosterOptions};
+    use super::{ClassRoster, RosterError, RosterOptions};
 
     fn read(text: &str) -> ClassRoster {
         ClassRoster::new(text, &RosterOptions::default())
@@ -262,6 +268,23 @@ mod tests {
         let found = ["Chloé Muller", "Rene Roy", "René Roy"].map(|name| roster.find(name));
         assert_eq!(found, [Some(0), Some(1), Some(2)]);
         assert_eq!(roster.find("Renè Roy"), None);
+    }
+
+    #[test]
+    fn an_unclosed_quote_is_reported_with_its_line() {
+        for (text, line) in [
+            ("Name,ID\n\"Ada,101\nBob,102\n", Some(2)),
+            ("\"Name,ID\nAda,101", Some(1)),
+            ("sep=;\r\nName;ID\r\n\r\nAda;\"101\r\nBob;102", Some(4)),
+            ("Name,ID\rAda,101\r\"Bob,102\r\"Cy\",103\r", Some(3)),
+            ("Name,Note\nAda \"A,\nBob,\"two \"\"\r\nlines\"\n", None),
+        ] {
+            assert_eq!(
+                read(text).errors,
+                Vec::from_iter(line.map(RosterError::UnclosedQuote)),
+                "{text}"
+            );
+        }
     }
 
     #[test]

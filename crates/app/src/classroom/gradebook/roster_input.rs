@@ -16,8 +16,13 @@ pub(super) struct RosterCache(Mutex<(String, Arc<ClassRoster>)>);
 /// The outcome of loading the file that was last chosen as the roster.
 #[derive(Debug)]
 pub(crate) enum RosterFile {
-    /// The path of the sheet that was read, and the paths of the other sheets.
-    Read(String, Vec<String>),
+    Read {
+        /// The path of the sheet that was read.
+        path: String,
+        /// Its encoding, unless that is UTF-8.
+        encoding: Option<String>,
+        other_sheets: Vec<String>,
+    },
     Unreadable(String, UploadError),
     TooLarge,
     Empty,
@@ -30,13 +35,15 @@ impl Grader {
     pub fn load_roster(&mut self, sheets: &[Upload]) -> bool {
         let rank = |it: &&Upload| it.text.as_deref().ok().map(ClassRoster::known_headers);
         let options = RosterOptions { date: self.book.roster_options.date, ..Default::default() };
+        let may_have_students =
+            |it: &ClassRoster| !it.students.is_empty() || it.sheet.unclosed_quote.is_some();
         self.roster_file = Some(match sheets.iter().rev().max_by_key(rank) {
             Some(Upload { path, text: Err(error), .. }) => {
                 RosterFile::Unreadable(path.clone(), error.clone())
             }
             Some(Upload { text: Ok(text), .. }) if is_too_large(text) => RosterFile::TooLarge,
-            Some(Upload { path, text: Ok(text), modified })
-                if !ClassRoster::new(text, &options).students.is_empty() =>
+            Some(Upload { path, text: Ok(text), encoding, modified })
+                if may_have_students(&ClassRoster::new(text, &options)) =>
             {
                 self.book.roster.clone_from(text);
                 self.book.roster_options = RosterOptions { modified: *modified, ..options };
@@ -44,11 +51,15 @@ impl Grader {
                     self.book.roster = self.roster().without_hand_ins();
                 }
                 let others = sheets.iter().map(|it| it.path.clone()).filter(|it| it != path);
-                RosterFile::Read(path.clone(), others.collect())
+                RosterFile::Read {
+                    path: path.clone(),
+                    encoding: encoding.clone(),
+                    other_sheets: others.collect(),
+                }
             }
             _ => RosterFile::Empty,
         });
-        matches!(self.roster_file, Some(RosterFile::Read(..)))
+        matches!(self.roster_file, Some(RosterFile::Read { .. }))
     }
 
     /// Takes the roster from the files that were just added, and says whether it changed. A learning system's file

@@ -49,8 +49,12 @@ impl Teacher {
         teacher
     }
     fn drop_files(&mut self, texts: &[&str]) {
-        let upload =
-            |text: &&str| Upload { path: "a.md".into(), text: Ok((*text).into()), modified: None };
+        let upload = |text: &&str| Upload {
+            path: "a.md".into(),
+            text: Ok((*text).into()),
+            encoding: None,
+            modified: None,
+        };
         self.0.send(ProjectMessage::Uploads(texts.iter().map(upload).collect()));
     }
     fn list(&self) -> ClassList {

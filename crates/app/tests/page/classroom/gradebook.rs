@@ -174,7 +174,8 @@ fn chat_mail_and_files_come_together_and_every_input_is_accounted_for() {
     teacher.paste(&format!("[Ada] {ada}\n[Eve] {}", &ada[..60]));
     assert_eq!(teacher.view().gradebook.input_summary, "2 links: 1 graded, 1 unreadable");
     teacher.paste(&set("lee bob", &[true, false]).replace('=', "%3D"));
-    let upload = |path: &str, text| Upload { path: path.into(), text, modified: None };
+    let upload =
+        |path: &str, text| Upload { path: path.into(), text, encoding: None, modified: None };
     teacher.classroom(ClassroomMessage::Files(vec![
         upload("a.txt", Ok(set("김 하늘", &[false, false, true]))),
         upload("a.txt", Ok(set("=1+1", &[true]))),

@@ -210,7 +210,8 @@ fn a_dropped_list_survives_the_tab_and_stays_out_of_links() {
     let link = |tab: &Tab| tab.1.recording().expect("it runs").to_link();
     let before = link(&tab);
     tab.hash(HashMessage::OpenList(true));
-    let file = |path: &str, text| Upload { path: path.into(), text, modified: None };
+    let file =
+        |path: &str, text| Upload { path: path.into(), text, encoding: None, modified: None };
     let files =
         vec![file("keys.txt", Ok("foo\nbar".into())), file("a.png", Err(UploadError::NotText))];
     tab.send(ProjectMessage::Uploads(files));

@@ -7,7 +7,6 @@ use crate::tab::{Tab, assert_has};
 use slotlab_app::labs::sharing::view::share_dialog;
 use slotlab_app::view;
 use slotlab_client_tools::compose::{self, Files, labs};
-use slotlab_common::model::files::Upload;
 use slotlab_engine::sim::World;
 use slotlab_engine::timeline::Recording;
 use slotlab_ui_protocol::messages::author::AuthorMessage;
@@ -38,7 +37,8 @@ const TYPED: [&str; 15] = [
 
 fn with_project(files: &Files) -> Tab {
     let mut tab = Tab::new();
-    let uploads = files.iter().flat_map(|(path, text)| Upload::read(path, text.as_bytes()));
+    let uploads =
+        files.iter().flat_map(|(path, text)| slotlab_upload_reader::read(path, text.as_bytes()));
     tab.send(ProjectMessage::Uploads(uploads.collect()));
     tab.skip(20_000);
     tab

@@ -97,7 +97,12 @@ impl Tab {
 
 fn graded(lessons: Vec<Lesson>, texts: &[&str]) -> Grader {
     let mut grader = Grader::of(lessons);
-    grader.add(&[Upload { path: String::new(), text: Ok(texts.join("\n\n")), modified: None }]);
+    grader.add(&[Upload {
+        path: String::new(),
+        text: Ok(texts.join("\n\n")),
+        encoding: None,
+        modified: None,
+    }]);
     while let Some(job) = grader.next_job() {
         grader.finish_job(job.grade());
     }
@@ -335,6 +340,7 @@ fn the_teacher_is_told_of_zeros_kept_grades_and_local_links() {
     teacher.as_teacher(ClassroomMessage::Files(vec![Upload {
         path: "a.csv".into(),
         text: Ok(sheet),
+        encoding: None,
         modified: None,
     }]));
     assert!(format!("{:?}", teacher.teacher_prompts()).contains("leaves their grades"));

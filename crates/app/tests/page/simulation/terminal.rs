@@ -27,7 +27,7 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
 
 fn uploads(path: &Path, name: &str) -> Vec<Upload> {
     if !path.is_dir() {
-        return Upload::read(name, &fs::read(path).expect("a file"));
+        return slotlab_upload_reader::read(name, &fs::read(path).expect("a file"));
     }
     let below = |path: &PathBuf| {
         uploads(path, &format!("{name}/{}", path.file_name().expect("a name").display()))

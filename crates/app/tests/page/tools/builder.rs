@@ -2,7 +2,6 @@
 
 use crate::tab::{Tab, assert_has};
 use slotlab_common::i18n::Lang;
-use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::messages::builder::{
     BuildMessage, CreateStepsMessage, HostMessage, LayoutField,
@@ -230,7 +229,7 @@ fn a_dropped_transcript_is_decoded_and_other_text_is_refused() {
     assert_has(&error, "This is not the output of create.");
     let bytes: Vec<u8> =
         format!("\u{feff}{TUTORIAL}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    tab.send(ProjectMessage::Uploads(Upload::read("create.txt", &bytes)));
+    tab.send(ProjectMessage::Uploads(slotlab_upload_reader::read("create.txt", &bytes)));
     assert_eq!(
         step(&mut tab, CreateStepsMessage::GoToStep(0)).title,
         "3 of 6 nodes become masters"

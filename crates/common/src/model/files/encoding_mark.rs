@@ -4,8 +4,6 @@
 //! Files are held as text, so the mark is a first character that ordinary text never has: the byte order mark itself
 //! for UTF-8, and a Unicode noncharacter otherwise. The editor hides it, so editing a file makes it plain UTF-8.
 
-use super::{UploadError, decode_text};
-
 const UTF8_BOM: char = '\u{feff}';
 const UTF16: char = '\u{fffe}';
 const CODE_PAGE: char = '\u{ffff}';
@@ -20,28 +18,23 @@ pub enum Encoding {
     Utf8Bom,
     /// UTF-16.
     Utf16,
-    /// CP949 or Windows-1252.
+    /// A code page, such as CP949 or Windows-1252.
     CodePage,
 }
 
-/// The text of a project file, marked if Redis or Compose cannot read its encoding.
-///
-/// # Errors
-/// [`UploadError::NotText`] for binary data.
-pub fn decode_project_file(path: &str, bytes: &[u8]) -> Result<String, UploadError> {
-    let text = decode_text(bytes)?;
+/// The text of a project file that was decoded from `encoding`, marked if Redis or Compose cannot read that.
+pub fn mark_encoding(path: &str, encoding: Encoding, mut text: String) -> String {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
     let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
-    let is_utf16 = bytes.contains(&0);
-    let mark = match extension {
+    match (extension, encoding) {
         // A listing of nodes is read by Slotlab alone.
-        "conf" if name.starts_with("nodes") => None,
-        "conf" | "env" if is_utf16 => Some(UTF16),
-        "conf" if bytes.starts_with(b"\xef\xbb\xbf") => Some(UTF8_BOM),
-        "yml" | "yaml" if !is_utf16 && str::from_utf8(bytes).is_err() => Some(CODE_PAGE),
-        _ => None,
-    };
-    Ok(mark.into_iter().chain(text.chars()).collect())
+        ("conf", _) if name.starts_with("nodes") => {}
+        ("conf" | "env", Encoding::Utf16) => text.insert(0, UTF16),
+        ("conf", Encoding::Utf8Bom) => text.insert(0, UTF8_BOM),
+        ("yml" | "yaml", Encoding::CodePage) => text.insert(0, CODE_PAGE),
+        _ => {}
+    }
+    text
 }
 
 /// The encoding that a text is marked with, and the text without the mark.

@@ -26,6 +26,12 @@ pub enum UploadError {
     BatchTooLarge,
     /// The batch has too many files: this one and all later ones were not read.
     TooManyFiles,
-    /// It is a workbook, and the page could not download the program that reads those.
+    /// The page could not download the program that reads files.
     ReaderUnavailable,
+    /// It is UTF-16 without a byte order mark.
+    Utf16WithoutBom,
+    /// It is an embed's source, which must be UTF-8.
+    NotUtf8,
+    /// It is a zip in which several entries have one name. Only the last of those was read.
+    RepeatedNames,
 }

@@ -1,9 +1,11 @@
 //! Reads files and folders that were chosen or dropped, and sends them to the engine as uploads.
+//!
+//! Their bytes go to another program, `crates/upload-reader`, which is downloaded for the first file.
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use slotlab_common::model::files::{UploadBatch, UploadError, is_ignored, set_cp949_decoder};
+use slotlab_common::model::files::{Upload, UploadError, is_ignored};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
-use slotlab_ui_protocol::{unpack, workbook};
+use slotlab_ui_protocol::unpack;
 use std::collections::VecDeque;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -13,10 +15,29 @@ use web_sys::{
 };
 use yew::Callback;
 
-#[wasm_bindgen(raw_module = "../www/workbook.js")]
+#[wasm_bindgen(raw_module = "../www/upload-reader.js")]
 extern "C" {
-    #[wasm_bindgen(js_name = readSheets)]
-    fn read_sheets(bytes: &Uint8Array) -> Promise;
+    #[wasm_bindgen(js_name = newBatch)]
+    fn new_batch() -> Promise;
+    /// The zip in an article's `load` request, if it has one.
+    #[wasm_bindgen(js_name = sourceZip)]
+    pub fn source_zip(request: &str) -> Option<File>;
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// The class in `crates/upload-reader/src/main.rs`. A method throws if that program runs out of memory.
+    type Batch;
+    #[wasm_bindgen(method, catch)]
+    fn admit(this: &Batch, path: &str, size: f64) -> Result<bool, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn add(this: &Batch, path: &str, bytes: &Uint8Array, modified: f64) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn reject(this: &Batch, path: &str) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, catch, js_name = isFull)]
+    fn is_full(this: &Batch) -> Result<bool, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn finish(this: &Batch) -> Result<Uint8Array, JsValue>;
 }
 
 /// Reads chosen files, and sends them with their paths to `dispatch`.
@@ -25,12 +46,35 @@ pub fn upload_chosen(files: Option<FileList>, dispatch: Callback<Message>) {
     let Some(files) = files.filter(|files| 0 < files.length()) else { return };
     let files: Vec<File> = (0..files.length()).filter_map(|nth| files.item(nth)).collect();
     spawn_local(async move {
-        let mut batch = new_batch();
-        for file in &files {
-            read(&mut batch, &path_of(file), file).await;
-        }
-        dispatch.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
+        dispatch.emit(Message::Project(ProjectMessage::Uploads(read_files(&files).await)));
     });
+}
+
+/// The uploads in these files.
+pub async fn read_files(files: &[File]) -> Vec<Upload> {
+    let add_all = async |batch: &Batch| {
+        for file in files {
+            add_file(batch, &path_of(file), file).await?;
+        }
+        Ok(())
+    };
+    read_batch(files.iter().map(path_of).collect(), add_all).await
+}
+
+/// The uploads that `fill` adds to a new batch. If the reader fails, each of the `paths` gets the reason.
+async fn read_batch(
+    paths: Vec<String>,
+    fill: impl AsyncFnOnce(&Batch) -> Result<(), JsValue>,
+) -> Vec<Upload> {
+    let error = match JsFuture::from(new_batch()).await.map(JsCast::unchecked_into::<Batch>) {
+        Ok(batch) => match fill(&batch).await.and_then(|()| batch.finish()) {
+            Ok(uploads) => return unpack(&uploads.to_vec()),
+            Err(_) => UploadError::Unreadable,
+        },
+        Err(_) => UploadError::ReaderUnavailable,
+    };
+    let paths = paths.into_iter().filter(|path| !is_ignored(path));
+    paths.map(|path| Upload::of_error(path, error.clone())).collect()
 }
 
 /// The file's name, or its relative path if a folder was chosen.
@@ -50,33 +94,38 @@ pub fn upload_dropped(dropped: &DataTransfer, dispatch: Callback<Message>) {
         return upload_chosen(dropped.files(), dispatch);
     }
     spawn_local(async move {
-        let mut batch = new_batch();
-        let mut queue = VecDeque::from(entries);
-        // Traverse breadth first with a queue, so that depth is no problem and top-level files are read first.
-        while let Some(entry) = queue.pop_front().filter(|_| !batch.is_full()) {
-            let path = entry.full_path();
-            let path = path.trim_start_matches('/');
-            if is_ignored(path) {
-                continue;
+        let paths = entries.iter().map(FileSystemEntry::name).collect();
+        let uploads = read_batch(paths, async |batch| add_entries(batch, entries).await).await;
+        dispatch.emit(Message::Project(ProjectMessage::Uploads(uploads)));
+    });
+}
+
+async fn add_entries(batch: &Batch, entries: Vec<FileSystemEntry>) -> Result<(), JsValue> {
+    let mut queue = VecDeque::from(entries);
+    // Traverse breadth first with a queue, so that depth is no problem and top-level files are read first.
+    while let Some(entry) = queue.pop_front()
+        && !batch.is_full()?
+    {
+        let path = entry.full_path();
+        let path = path.trim_start_matches('/');
+        if is_ignored(path) {
+            continue;
+        }
+        // Chromium does not expose these classes by name, so `instanceof` checks fail and the casts are unchecked.
+        if entry.is_directory() {
+            match children(entry.unchecked_ref()).await {
+                Ok(children) => queue.extend(children),
+                Err(_) => batch.reject(path)?,
             }
-            // Chromium does not expose these classes by name, so `instanceof` checks fail and the casts are unchecked.
-            if entry.is_directory() {
-                match children(entry.unchecked_ref()).await {
-                    Ok(children) => queue.extend(children),
-                    Err(_) => batch.reject(path, UploadError::Unreadable),
-                }
-            } else {
-                let entry: &FileSystemFileEntry = entry.unchecked_ref();
-                let file =
-                    await_callback(|ok, fail| entry.file_with_callback_and_callback(ok, fail));
-                match file.await {
-                    Ok(file) => read(&mut batch, path, file.unchecked_ref()).await,
-                    Err(_) => batch.reject(path, UploadError::Unreadable),
-                }
+        } else {
+            let entry: &FileSystemFileEntry = entry.unchecked_ref();
+            match await_callback(|ok, fail| entry.file_with_callback_and_callback(ok, fail)).await {
+                Ok(file) => add_file(batch, path, file.unchecked_ref()).await?,
+                Err(_) => batch.reject(path)?,
             }
         }
-        dispatch.emit(Message::Project(ProjectMessage::Uploads(batch.finish())));
-    });
+    }
+    Ok(())
 }
 
 /// The entries of a folder; the browser returns some at a time.
@@ -102,39 +151,12 @@ async fn await_callback(mut call: impl FnMut(&Function, &Function)) -> Result<Js
     JsFuture::from(Promise::new(&mut |resolve, reject| call(&resolve, &reject))).await
 }
 
-async fn read(batch: &mut UploadBatch, path: &str, file: &File) {
-    if !batch.admit(path, file.size() as u64) {
-        return;
+async fn add_file(batch: &Batch, path: &str, file: &File) -> Result<(), JsValue> {
+    if !batch.admit(path, file.size())? {
+        return Ok(());
     }
-    let Ok(content) = JsFuture::from(file.array_buffer()).await else {
-        return batch.reject(path, UploadError::Unreadable);
-    };
-    let content = Uint8Array::new(&content);
-    let bytes = content.to_vec();
-    batch.modified = Some(file.last_modified() as u64);
-    if !workbook::is_workbook(path, &bytes) {
-        return batch.add(path, &bytes);
+    match JsFuture::from(file.array_buffer()).await {
+        Ok(content) => batch.add(path, &Uint8Array::new(&content), file.last_modified()),
+        Err(_) => batch.reject(path),
     }
-    let sheets = match JsFuture::from(read_sheets(&content)).await {
-        Ok(result) => unpack(&Uint8Array::new(&result).to_vec()),
-        Err(_) => Err(UploadError::ReaderUnavailable),
-    };
-    workbook::add_sheets(batch, path, sheets);
-}
-
-fn new_batch() -> UploadBatch {
-    set_cp949_decoder(|bytes| {
-        browser_cp949(bytes).unwrap_or_else(|| String::from_utf8_lossy(bytes).into_owned())
-    });
-    UploadBatch::default()
-}
-
-/// `new TextDecoder('euc-kr').decode(bytes)`: the Encoding Standard's EUC-KR is CP949.
-fn browser_cp949(bytes: &[u8]) -> Option<String> {
-    let method = |object: &JsValue, name: &str| -> Option<Function> {
-        Reflect::get(object, &name.into()).ok()?.dyn_into().ok()
-    };
-    let class = method(&web_sys::window()?.into(), "TextDecoder")?;
-    let decoder = Reflect::construct(&class, &Array::of1(&"euc-kr".into())).ok()?;
-    method(&decoder, "decode")?.call1(&decoder, &Uint8Array::from(bytes)).ok()?.as_string()
 }

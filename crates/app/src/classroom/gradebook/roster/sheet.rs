@@ -3,6 +3,7 @@
 
 use super::composition::composed;
 use super::vocabulary;
+use csv::StringRecord;
 use slotlab_ui_protocol::messages::feedback::FEEDBACK;
 
 /// The largest roster. It is saved with the gradebook in the browser's storage.
@@ -23,6 +24,8 @@ pub(crate) struct RosterSheet {
     pub(crate) header: Option<usize>,
     /// The number of the header's cells, or else of the longest row's.
     pub(crate) width: usize,
+    /// The line, counted from 1, of a quote that is not closed and so makes one cell of several rows.
+    pub(crate) unclosed_quote: Option<usize>,
     separator: u8,
 }
 
@@ -33,9 +36,15 @@ impl RosterSheet {
         if is_too_large(text) {
             return None;
         }
-        let text = text.trim_start_matches('\u{feff}');
-        let (separator, text) = separator_hint(text).unwrap_or_else(|| (separator(text), text));
-        let mut rows = records(text, separator, usize::MAX);
+        let whole = text.trim_start_matches('\u{feff}');
+        let (separator, text) = separator_hint(whole).unwrap_or_else(|| (separator(whole), whole));
+        let (mut rows, mut unclosed_quote) = (Vec::new(), None);
+        for record in records(text, separator) {
+            unclosed_quote = unclosed_quote.or_else(|| {
+                Some(line_at(whole, whole.len() - text.len() + find_unclosed_quote(text, &record)?))
+            });
+            rows.push(cells(&record));
+        }
         let longest = rows.iter().map(Vec::len).max().unwrap_or(0);
         if MAX_COLUMNS < longest || MAX_ROSTER_BYTES < longest.saturating_mul(rows.len()) {
             return None;
@@ -55,7 +64,7 @@ impl RosterSheet {
             rows = non_empty_cells(list).map(|name| vec![name.clone()]).collect();
         }
         let width = header.map(|row| rows[row].len()).or_else(|| rows.iter().map(Vec::len).max());
-        Some(RosterSheet { rows, header, width: width.unwrap_or(0), separator })
+        Some(RosterSheet { rows, header, width: width.unwrap_or(0), unclosed_quote, separator })
     }
 
     /// The header's cells; none without a header.
@@ -173,7 +182,8 @@ fn separator_hint(text: &str) -> Option<(u8, &str)> {
 /// The separator that gives the best header, or else splits the most rows. The last one wins a tie.
 fn separator(text: &str) -> u8 {
     let quality = |separator: &u8| {
-        let rows = records(text, *separator, MAX_HEADER_ROW);
+        let rows: Vec<_> =
+            records(text, *separator).take(MAX_HEADER_ROW).map(|it| cells(&it)).collect();
         match known_header(&rows) {
             // Moodle can export with colons, but titles and times have them too.
             None | Some((1, _)) if *separator == b':' => (0, 0),
@@ -184,20 +194,32 @@ fn separator(text: &str) -> u8 {
     b":,|;\t".iter().copied().max_by_key(quality).unwrap_or(b',')
 }
 
-fn records(text: &str, separator: u8, limit: usize) -> Vec<Vec<String>> {
-    let read = |quoting: bool| -> Vec<Vec<String>> {
-        let mut builder = csv::ReaderBuilder::new();
-        builder.delimiter(separator).has_headers(false).flexible(true).quoting(quoting);
-        let records = builder.from_reader(text.as_bytes()).into_records().flatten();
-        let rows = records.map(|record| record.iter().map(str::to_owned).collect::<Vec<_>>());
-        rows.filter(|row| non_empty_cells(row).next().is_some()).take(limit).collect()
-    };
-    let rows = read(true);
-    // A quote that is never closed would make one cell of all later students.
-    let last = rows.last().and_then(|row| row.last());
-    let has_open_quote =
-        last.is_some_and(|it| it.contains('\n')) && text.matches('"').count() % 2 == 1;
-    if has_open_quote { read(false) } else { rows }
+/// The records that are not empty.
+fn records(text: &str, separator: u8) -> impl Iterator<Item = StringRecord> {
+    let mut builder = csv::ReaderBuilder::new();
+    builder.delimiter(separator).has_headers(false).flexible(true);
+    let records = builder.from_reader(text.as_bytes()).into_records().flatten();
+    records.filter(|record| record.iter().any(|cell| !cell.trim().is_empty()))
+}
+
+fn cells(record: &StringRecord) -> Vec<String> {
+    record.iter().map(str::to_owned).collect()
+}
+
+/// The offset in `text` of a quote that this record does not close. The parser accepts it silently, and returns a cell
+/// of several lines that the text does not have between two quotes.
+fn find_unclosed_quote(text: &str, record: &StringRecord) -> Option<usize> {
+    let start = usize::try_from(record.position()?.byte()).ok()?;
+    let rest = text.get(start..)?;
+    let mut cells = record.iter().filter(|cell| cell.contains(['\n', '\r']));
+    let cell = cells.find(|cell| !rest.contains(&format!("\"{}\"", cell.replace('"', "\"\""))))?;
+    let first_line = cell.split(['\n', '\r', '"']).next()?;
+    Some(start + rest.find(&format!("\"{first_line}"))?)
+}
+
+/// The line of an offset, counted from 1, with any kind of line ending.
+fn line_at(text: &str, offset: usize) -> usize {
+    1 + text[..offset].replace("\r\n", "\n").matches(['\n', '\r']).count()
 }
 
 /// The row with the most known headers: their number, and its index.

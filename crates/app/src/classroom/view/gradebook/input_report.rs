@@ -51,7 +51,7 @@ pub(super) fn headline(lang: Lang, grader: &Grader) -> String {
     };
     let mut outcomes = grader.report.items.iter().map(|it| &it.1);
     match &grader.roster_file {
-        Some(RosterFile::Read(path, _))
+        Some(RosterFile::Read { path, .. })
             if grader.report.had_roster
                 && outcomes.any(|it| matches!(it, InputOutcome::Roster { is_used: true, .. })) =>
         {

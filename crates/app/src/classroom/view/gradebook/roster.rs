@@ -31,7 +31,7 @@ pub(crate) fn draw(page: &Page, grader: &Grader) -> RosterView {
     RosterView {
         is_new: grader.roster_file.is_some(),
         errors,
-        warnings: warnings(lang, &roster),
+        warnings: warnings(lang, grader),
         summary: summary(lang, grader),
         selects,
         headers: [ColumnRole::Name, ColumnRole::Id, ColumnRole::Email]
@@ -180,7 +180,10 @@ fn undecided(roster: &ClassRoster, role: ColumnRole) -> Option<&'static str> {
             *error_role == role
         }
         RosterError::NoNames => role == ColumnRole::Name,
-        RosterError::Overwrites(_) | RosterError::InvalidPoints | RosterError::TooLarge => false,
+        RosterError::Overwrites(_)
+        | RosterError::InvalidPoints
+        | RosterError::TooLarge
+        | RosterError::UnclosedQuote(_) => false,
     });
     let is_guessed = (roster.sheet.header.is_none() || roster.sheet.width == 1)
         && matches!(role, ColumnRole::Name | ColumnRole::Id | ColumnRole::Email);

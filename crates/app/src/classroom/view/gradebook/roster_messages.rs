@@ -23,7 +23,7 @@ pub fn roster_errors(lang: Lang, grader: &Grader) -> Vec<String> {
         }
         Some(RosterFile::TooLarge) => Some(error(lang, &roster, &RosterError::TooLarge)),
         Some(RosterFile::Empty) => Some(word(lang, "roster-file-empty")),
-        Some(RosterFile::Read(..)) | None => None,
+        Some(RosterFile::Read { .. }) | None => None,
     };
     file.into_iter().chain(roster.errors.iter().map(|it| error(lang, &roster, it))).collect()
 }
@@ -31,7 +31,7 @@ pub fn roster_errors(lang: Lang, grader: &Grader) -> Vec<String> {
 /// How the roster was read and what the teacher should check, a line each.
 pub fn roster_report(lang: Lang, grader: &Grader) -> Vec<String> {
     let mut lines = summary(lang, grader);
-    lines.extend(warnings(lang, &grader.roster()));
+    lines.extend(warnings(lang, grader));
     lines
 }
 
@@ -47,7 +47,7 @@ pub(super) fn summary(lang: Lang, grader: &Grader) -> Vec<String> {
     let mut lines = vec![first];
     let skipped = roster.skipped.iter().map(|row| format!("“{}”", row_label(&roster, *row)));
     lines.extend(listing(lang, "roster-skipped", skipped.collect()));
-    if let Some(RosterFile::Read(path, others)) = &grader.roster_file
+    if let Some(RosterFile::Read { path, other_sheets: others, .. }) = &grader.roster_file
         && !others.is_empty()
     {
         let others = list(others.iter().map(|it| clean_cell(it)).collect());
@@ -57,9 +57,15 @@ pub(super) fn summary(lang: Lang, grader: &Grader) -> Vec<String> {
     lines
 }
 
-pub(super) fn warnings(lang: Lang, roster: &ClassRoster) -> Vec<String> {
-    let doubtful = roster.doubtful_ids().map(|student| student.label()).collect();
-    listing(lang, "roster-doubtful-ids", doubtful).into_iter().collect()
+pub(super) fn warnings(lang: Lang, grader: &Grader) -> Vec<String> {
+    let mut lines = Vec::new();
+    if let Some(RosterFile::Read { path, encoding: Some(encoding), .. }) = &grader.roster_file {
+        let args = [("file", clean_cell(path).into()), ("encoding", encoding.as_str().into())];
+        lines.push(text(lang, "roster-encoding", &args));
+    }
+    let doubtful = grader.roster().doubtful_ids().map(|student| student.label()).collect();
+    lines.extend(listing(lang, "roster-doubtful-ids", doubtful));
+    lines
 }
 
 /// Says which score is written into which column; `None` while that is undecided.
@@ -135,6 +141,9 @@ fn error(lang: Lang, roster: &ClassRoster, error: &RosterError) -> String {
             text(lang, "roster-overwrites", &[("column", labels(&[*column]).into())])
         }
         RosterError::InvalidPoints => word(lang, "roster-invalid-points"),
+        RosterError::UnclosedQuote(line) => {
+            text(lang, "roster-unclosed-quote", &[("line", (*line).into())])
+        }
         RosterError::TooLarge => {
             text(lang, "roster-too-large", &[("size", (MAX_ROSTER_BYTES >> 20).into())])
         }

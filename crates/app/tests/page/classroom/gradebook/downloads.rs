@@ -11,7 +11,7 @@ use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 
 fn case(names: &[&str]) -> Vec<Upload> {
     let read = |name| std::fs::read(format!("../../tests/cases/moodle/{name}")).expect("it exists");
-    names.iter().flat_map(|name| Upload::read(name, &read(name))).collect()
+    names.iter().flat_map(|name| slotlab_upload_reader::read(name, &read(name))).collect()
 }
 
 fn graded(drops: &[&[&str]]) -> Teacher {
@@ -199,8 +199,10 @@ fn seeded_classes_get_their_scores_in_every_shape() {
                 files.insert(rng.below(files.len() as u64 + 1) as usize, (path, bytes));
             }
         }
-        let mut drops =
-            [Upload::read("all.zip", &zip(&files)), Upload::read("a.csv", roster.as_bytes())];
+        let mut drops = [
+            slotlab_upload_reader::read("all.zip", &zip(&files)),
+            slotlab_upload_reader::read("a.csv", roster.as_bytes()),
+        ];
         drops.rotate_left(rng.below(2) as usize);
         teacher.classroom(ClassroomMessage::Gradebook(GradebookMessage::Delete));
         drops.into_iter().for_each(|files| teacher.classroom(ClassroomMessage::Files(files)));

@@ -16,7 +16,7 @@ use slotlab_ui_protocol::page::Dialog;
 const DOWNLOADED: u64 = 1_799_218_830_000;
 
 fn add(teacher: &mut Teacher, path: &str, text: &str, modified: Option<u64>) {
-    let upload = Upload { path: path.into(), text: Ok(text.into()), modified };
+    let upload = Upload { path: path.into(), text: Ok(text.into()), encoding: None, modified };
     teacher.classroom(ClassroomMessage::Files(vec![upload]));
 }
 

@@ -5,13 +5,12 @@ use super::downloads::roster_message;
 use super::{Teacher, set};
 use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
-use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::roster::RosterMessage;
 use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 
 fn add(teacher: &mut Teacher, path: &str, text: &str) {
-    teacher.classroom(ClassroomMessage::Files(Upload::read(path, text.as_bytes())));
+    teacher.classroom(ClassroomMessage::Files(slotlab_upload_reader::read(path, text.as_bytes())));
 }
 
 /// Ann and Bob have this grade in Canvas, and Ann's work earns 5.

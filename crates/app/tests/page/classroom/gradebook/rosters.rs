@@ -7,11 +7,11 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_app::formats::{AnswerLog, Assignment, ExerciseAttempt, Handout};
-use slotlab_common::model::files::{Upload, UploadBatch, UploadError, zip};
+use slotlab_common::model::files::{UploadError, zip};
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::roster::RosterView;
-use slotlab_ui_protocol::workbook;
+use slotlab_upload_reader::read as uploads;
 
 const MOODLE: &str = include_str!("../../rosters/moodle.csv");
 const CANVAS: &str = include_str!("../../rosters/canvas.csv");
@@ -19,12 +19,6 @@ const CANVAS: &str = include_str!("../../rosters/canvas.csv");
 const KOREAN: &str = include_str!("../../rosters/korean.csv");
 /// Written by XlsxWriter: a cover, a hidden sheet, and a table with a number format, rich text and a formula.
 const WORKBOOK: &[u8] = include_bytes!("../../rosters/korean.xlsx");
-
-fn uploads(path: &str, bytes: &[u8]) -> Vec<Upload> {
-    let mut batch = UploadBatch::default();
-    workbook::add_file(&mut batch, path, bytes);
-    batch.finish()
-}
 
 fn message(msg: RosterMessage) -> ClassroomMessage {
     ClassroomMessage::Gradebook(GradebookMessage::RosterTable(msg))
@@ -225,8 +219,21 @@ fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
         teacher.classroom(message(RosterMessage::Files(uploads(path, bytes))));
         assert_eq!((&*teacher.students(), teacher.roster().errors.len()), (students, 1), "{path}");
     }
-    let refused = Upload { path: "a.xlsx".into(), text: Err(UploadError::NotText), modified: None };
-    assert_eq!(workbook::without_sheets(uploads("a.xlsx", WORKBOOK)), [refused]);
+}
+
+#[test]
+fn a_roster_that_is_not_utf8_names_its_encoding() {
+    let mut teacher = Teacher::new();
+    // From `iconv -t CP1250`.
+    teacher
+        .send(ProjectMessage::Uploads(uploads("r.csv", b"Name,ID\n\xa3ukasz Wa\xb3\xeasa,101\n")));
+    assert_eq!(teacher.students(), "Łukasz Wałęsa=101");
+    assert!(
+        teacher.roster().warnings[0]
+            .starts_with("r.csv is not UTF-8, and was read as windows-1250.")
+    );
+    teacher.classroom(message(RosterMessage::Files(uploads("r.csv", KOREAN.as_bytes()))));
+    assert!(!teacher.roster().warnings.concat().contains("UTF-8"));
 }
 
 #[test]

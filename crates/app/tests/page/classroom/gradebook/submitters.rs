@@ -22,7 +22,7 @@ const CLASS: [&str; 4] = [
 ];
 
 fn upload(path: &str, text: &str) -> Upload {
-    Upload { path: path.into(), text: Ok(text.into()), modified: None }
+    Upload { path: path.into(), text: Ok(text.into()), encoding: None, modified: None }
 }
 
 /// These students of the class, numbered from `first`, before any has submitted.

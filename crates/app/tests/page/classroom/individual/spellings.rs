@@ -133,6 +133,7 @@ fn wrong_answers_are_grouped_by_the_node_that_they_name() {
     grader.add(&class.map(|(name, answer)| Upload {
         path: String::new(),
         text: Ok(recorded(&file, name, &[answer]).to_text()),
+        encoding: None,
         modified: None,
     }));
     while let Some(job) = grader.next_job() {

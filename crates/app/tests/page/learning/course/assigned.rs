@@ -94,7 +94,7 @@ fn clicking_through_the_course_gives_a_low_score() {
 
 fn graded(course: &Course, code: String) -> Grader {
     let mut grader = Grader::of([library(Lang::En), course.excerpts.clone()].concat());
-    grader.add(&[Upload { path: String::new(), text: Ok(code), modified: None }]);
+    grader.add(&[Upload { path: String::new(), text: Ok(code), encoding: None, modified: None }]);
     while let Some(job) = grader.next_job() {
         grader.finish_job(job.grade());
     }

@@ -216,6 +216,7 @@ fn the_class_file_is_listed() {
         tab.send(ProjectMessage::Uploads(vec![Upload {
             path: "class.md".into(),
             text: Ok(release.read("class.md")),
+            encoding: None,
             modified: None,
         }]));
         assert_eq!(crate::classroom::classes::own_titles(&tab.browser), [release.class]);

@@ -12,6 +12,7 @@ use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::labs::sharing::embed_options::EmbedMessage;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::i18n::Lang;
+use slotlab_common::model::files::zip;
 use slotlab_engine::timeline::link::unpack;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::links::{options, split_fragment};
@@ -109,7 +110,7 @@ fn load<'a>(address: &str, files: impl Iterator<Item = (&'a str, &'a str)>) -> S
 fn an_invalid_file_is_named_with_the_reason() {
     for (path, text, expected) in [
         ("web.yml", "services:\n  web:\n    image: nginx\n", "redis-server"),
-        ("cut.zip", "PK\x03\x04abc", ". Reason"),
+        ("utf16.yml", "a\0:\0", "save it as UTF-8"),
         ("notes.txt", "<b>Hello</b>", "not a Compose file"),
         ("task.md", "---\ntitle: No task\n---\n", "line 1"),
     ] {
@@ -122,6 +123,26 @@ fn an_invalid_file_is_named_with_the_reason() {
             "{reply}"
         );
     }
+}
+
+#[test]
+fn a_zip_is_opened_from_the_entries_that_its_host_has_read() {
+    let files = labs::find("three-masters").expect("a lab").files();
+    let whole =
+        zip(&Vec::from_iter(files.iter().map(|(path, text)| (format!("lab/{path}"), text))));
+    let reply = |bytes: &[u8]| {
+        let file = json!({ "path": "lab.zip", "status": 200, "data": BASE64.encode(bytes) });
+        let request = json!({ "id": 1, "do": "load", "files": [file] }).to_string();
+        let (mut connection, mut session) = (ArticleConnection::default(), open("?embed"));
+        connection.receive_with_zip(
+            &request,
+            slotlab_upload_reader::read("lab.zip", bytes),
+            &mut session,
+        );
+        (connection.take_outgoing(&mut session).concat(), *session.editor.files() == files)
+    };
+    assert!(reply(&whole).1);
+    assert!(reply(&whole[..40]).0.contains("the zip is damaged"));
 }
 
 #[test]

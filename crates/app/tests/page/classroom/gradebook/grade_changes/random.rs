@@ -10,7 +10,6 @@ use crate::view;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_app::effects::Effect;
 use slotlab_app::formats::seed_of;
-use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::roster::RosterMessage;
@@ -139,7 +138,7 @@ impl Sequence {
             Step::HandIn(n) => self.hand_in(n),
             Step::Copy(n) => {
                 let path = format!("{}_{}_text.html", NAMES[n % 3].to_lowercase(), 11 + n % 3);
-                self.desk(ClassroomMessage::Files(Upload::read(
+                self.desk(ClassroomMessage::Files(slotlab_upload_reader::read(
                     &path,
                     pick(&self.hand_ins, n / 3).as_bytes(),
                 )));
@@ -177,7 +176,7 @@ impl Sequence {
                     "Ada\nBob",
                     "Bob\nCy",
                 ][n % 3];
-                self.desk(roster_message(RosterMessage::Files(Upload::read(
+                self.desk(roster_message(RosterMessage::Files(slotlab_upload_reader::read(
                     "a.csv",
                     roster.as_bytes(),
                 ))));

@@ -7,7 +7,7 @@ mod number_formats;
 
 use number_formats::NumberFormats;
 use roxmltree::{Document, Node, ParsingOptions};
-use slotlab_common::model::files::{Upload, UploadBatch, UploadError};
+use slotlab_common::model::files::{Upload, UploadError};
 
 /// The most CSV from one workbook. Shared strings and distant cells can make it far larger than the XML.
 const MAX_CSV_BYTES: usize = 16 << 20;
@@ -15,46 +15,15 @@ const MAX_XML_NODES: u32 = 2_000_000;
 const MAX_SHEETS: usize = 64;
 /// Excel's own limit.
 const MAX_COLUMNS: usize = 16_384;
-const EXTENSION: &str = ".xlsx";
+/// The name under which a workbook is unpacked, and so the start of its parts' paths.
+pub(crate) const PARTS_FOLDER: &str = "workbook.zip";
 
 /// The name and the CSV of each sheet.
-pub type Sheets = Vec<(String, Vec<u8>)>;
+type Sheets = Vec<(String, Vec<u8>)>;
 
 /// Whether a file is one for [`read_sheets`].
-pub fn is_workbook(path: &str, bytes: &[u8]) -> bool {
-    path.to_ascii_lowercase().ends_with(EXTENSION) && bytes.starts_with(b"PK")
-}
-
-/// Adds a file to a batch, or its sheets if it is a workbook.
-pub fn add_file(batch: &mut UploadBatch, path: &str, bytes: &[u8]) {
-    if is_workbook(path, bytes) {
-        add_sheets(batch, path, read_sheets(bytes));
-    } else {
-        batch.add(path, bytes);
-    }
-}
-
-/// Adds the result of [`read_sheets`] to a batch, with paths such as `class.xlsx:Sheet1`.
-pub fn add_sheets(batch: &mut UploadBatch, path: &str, sheets: Result<Sheets, UploadError>) {
-    match sheets {
-        Ok(sheets) if sheets.is_empty() => batch.add(&format!("{path}:"), b""),
-        Ok(sheets) => {
-            sheets.iter().for_each(|(name, csv)| batch.add(&format!("{path}:{name}"), csv))
-        }
-        Err(error) => batch.reject(path, error),
-    }
-}
-
-/// The uploads with each workbook as one file that is not text, for where no table is expected.
-pub fn without_sheets(mut uploads: Vec<Upload>) -> Vec<Upload> {
-    for upload in &mut uploads {
-        if let Some(at) = upload.path.to_ascii_lowercase().find(&format!("{EXTENSION}:")) {
-            upload.path.truncate(at + EXTENSION.len());
-            upload.text = Err(UploadError::NotText);
-        }
-    }
-    uploads.dedup_by(|a, b| a.path.to_ascii_lowercase().ends_with(EXTENSION) && a == b);
-    uploads
+pub(crate) fn is_workbook(path: &str, bytes: &[u8]) -> bool {
+    path.to_ascii_lowercase().ends_with(".xlsx") && bytes.starts_with(b"PK")
 }
 
 /// Converts sheets to CSV, using the strings, number formats and size budget that all sheets of a workbook share.
@@ -64,14 +33,12 @@ struct SheetReader {
     bytes_left: usize,
 }
 
-/// Reads a workbook. The page leaves this to a separate program.
-pub fn read_sheets(bytes: &[u8]) -> Result<Sheets, UploadError> {
-    let parts = Upload::read("workbook.zip", bytes);
-    let (workbook, links) =
-        (part(&parts, "workbook.xml")?, part(&parts, "_rels/workbook.xml.rels")?);
+/// Reads a workbook from its unpacked files.
+pub(crate) fn read_sheets(parts: &[Upload]) -> Result<Sheets, UploadError> {
+    let (workbook, links) = (part(parts, "workbook.xml")?, part(parts, "_rels/workbook.xml.rels")?);
     let linked_part = |is_wanted: &dyn Fn(&Node<'_, '_>) -> bool| {
         let link = elements(links.root(), "Relationship").find(|link| is_wanted(link));
-        link.and_then(|it| it.attribute("Target")).map(|path| part(&parts, path)).transpose()
+        link.and_then(|it| it.attribute("Target")).map(|path| part(parts, path)).transpose()
     };
     let part_of_type =
         |end: &str| linked_part(&|it| it.attribute("Type").is_some_and(|it| it.ends_with(end)));
@@ -104,7 +71,7 @@ pub fn read_sheets(bytes: &[u8]) -> Result<Sheets, UploadError> {
 
 /// The XML file at this path, which is absolute or relative to the workbook.
 fn part<'a>(parts: &'a [Upload], path: &str) -> Result<Document<'a>, UploadError> {
-    let path = format!("workbook.zip{}{path}", if path.starts_with('/') { "" } else { "/xl/" });
+    let path = format!("{PARTS_FOLDER}{}{path}", if path.starts_with('/') { "" } else { "/xl/" });
     let found = parts.iter().find(|part| part.path.eq_ignore_ascii_case(&path));
     let text = found.ok_or(UploadError::Damaged)?.text.as_ref().map_err(UploadError::clone)?;
     if is_too_deep(text) {
