@@ -62,8 +62,8 @@ test('a file from Korean Windows is read, and one that is no text is named', asy
   const folder = mkdtempSync(join(tmpdir(), 'slotlab-'));
   const compose = '\ufeffservices:\r\n  one:\r\n    image: redis:7.0\r\n    command: redis-server --port 7555\r\n';
   writeFileSync(join(folder, 'compose.yaml'), compose, 'utf16le');
-  // "# 김똠 노드 설정" in CP949; EUC-KR lacks the second syllable.
-  writeFileSync(join(folder, 'notes.conf'), Buffer.from('2320b1e88c6320b3ebb5e520bcb3c1a4', 'hex'));
+  // "# 김철수 박똠이" in CP949; EUC-KR lacks the syllable 똠.
+  writeFileSync(join(folder, 'notes.conf'), Buffer.from('2320b1e8c3b6bcf620b9da8c63c0cc', 'hex'));
   writeFileSync(join(folder, 'dump.rdb'), Buffer.from([0x52, 0, 1, 2]));
   const page = await open();
   await nodes(page, 6);
@@ -72,7 +72,7 @@ test('a file from Korean Windows is read, and one that is no text is named', asy
   await nodes(page, 1);
   await panel(page, 'Files');
   await page.locator('.files [role=tab]', { hasText: 'notes.conf' }).click();
-  await page.waitForFunction(() => document.querySelector('.ed textarea').value === '# 김똠 노드 설정');
+  await page.waitForFunction(() => document.querySelector('.ed textarea').value === '# 김철수 박똠이');
 });
 
 test('all of a thousand chosen files are read', async ({ open }) => {

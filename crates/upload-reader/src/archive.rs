@@ -6,6 +6,7 @@ use crate::text::decode;
 use encoding_rs::EUC_KR;
 use slotlab_common::model::files::UploadError;
 use std::io::{Cursor, Read};
+use zip::CompressionMethod::{Deflated, Stored};
 use zip::ZipArchive;
 use zip::read::ZipFileEntry;
 use zip::result::{ZipError, ZipResult};
@@ -26,7 +27,7 @@ pub(crate) struct Entry {
 
 impl<'a> Archive<'a> {
     pub(crate) fn open(bytes: &'a [u8]) -> Result<Archive<'a>, UploadError> {
-        let archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| UploadError::Damaged)?;
+        let archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
         // In a truncated zip, the library can find the directory of a zip that is stored in it.
         let is_whole = archive.offset() <= b"PK\x07\x08".len() as u64;
         is_whole.then_some(Archive(archive)).ok_or(UploadError::Damaged)
@@ -40,7 +41,7 @@ impl<'a> Archive<'a> {
     /// The entries in the zip's own order.
     pub(crate) fn entries(&self) -> Result<Vec<Entry>, UploadError> {
         let records = (0..self.0.len()).map(|index| self.0.by_index_data(index));
-        let records = records.collect::<ZipResult<Vec<_>>>().map_err(reason)?;
+        let records = records.collect::<ZipResult<Vec<_>>>().map_err(damaged)?;
         // Windows writes names in its own code page, and one name is too short to detect that. The detector does not
         // know the format's default, code page 437, and takes it for Shift JIS, so only Korean is accepted.
         let is_unmarked = |record: &ZipFileEntry<'_>| record.flags().as_u16() & UTF8_FLAG == 0;
@@ -50,7 +51,7 @@ impl<'a> Archive<'a> {
             let name = if is_korean && is_unmarked(record) {
                 EUC_KR.decode_without_bom_handling(record.name_raw()).0
             } else {
-                record.name().map_err(reason)?
+                record.name().map_err(damaged)?
             };
             let size = record.size().max(record.compressed_size()).try_into().unwrap_or(usize::MAX);
             Ok(Entry { path: name.replace('\\', "/"), size, index })
@@ -60,10 +61,14 @@ impl<'a> Archive<'a> {
 
     /// An entry's content. The caller checks [`Entry::size`] first.
     pub(crate) fn unpack(&mut self, entry: &Entry) -> Result<Vec<u8>, UploadError> {
-        if self.0.by_index_data(entry.index).map_err(reason)?.encrypted() {
+        let record = self.0.by_index_data(entry.index).map_err(damaged)?;
+        if record.encrypted() {
             return Err(UploadError::Encrypted);
         }
-        let file = self.0.by_index(entry.index).map_err(reason)?;
+        if ![Stored, Deflated].contains(&record.compression()) {
+            return Err(UploadError::UnsupportedCompression);
+        }
+        let file = self.0.by_index(entry.index).map_err(damaged)?;
         let (size, mut content) = (file.size(), Vec::new());
         // The checksum is verified at the end of the stream, which takes one more byte to reach.
         match file.take(size + 1).read_to_end(&mut content) {
@@ -73,9 +78,6 @@ impl<'a> Archive<'a> {
     }
 }
 
-fn reason(error: ZipError) -> UploadError {
-    match error {
-        ZipError::CompressionMethodNotSupported(_) => UploadError::UnsupportedCompression,
-        _ => UploadError::Damaged,
-    }
+fn damaged(_: ZipError) -> UploadError {
+    UploadError::Damaged
 }

@@ -114,8 +114,8 @@ fn binary_files_are_not_mistaken_for_text() {
     {
         assert_eq!(text_of(bytes), Err(UploadError::NotText));
     }
-    let document = zipped(&[("[Content_Types].xml", b"<x/>"), ("xl/workbook.xml", b"<x/>")]);
-    assert_eq!(listed("roster.xlsx", &document), ["roster.xlsx! NotText"]);
+    let document = zipped(&[("[Content_Types].xml", b"<x/>"), ("word/document.xml", b"<x/>")]);
+    assert_eq!(listed("roster.docx", &document), ["roster.docx! NotText"]);
     assert_eq!(listed("a.7z", b"7z\xbc\xaf\x27\x1c"), ["a.7z! UnsupportedCompression"]);
     assert_eq!(listed("a.txt", b"PK is my name"), ["a.txt: PK is my name"]);
 }

@@ -109,7 +109,7 @@ fn a_bad_entry_does_not_affect_the_next() {
 fn no_damage_makes_a_file_vanish_or_changes_its_text() {
     let whole = zipped(&[("a", b"one one one one"), ("b", b"one one one one")]);
     for at in 4..whole.len() {
-        assert_eq!(listed("z", &whole[..at]).len(), if at < whole.len() - 2 { 1 } else { 2 });
+        assert_eq!(listed("z", &whole[..at]), ["z! Damaged"]);
         for mask in [0x01, 0x5a, 0xff] {
             let mut broken = whole.clone();
             broken[at] ^= mask;
