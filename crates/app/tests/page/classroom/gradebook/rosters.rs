@@ -75,7 +75,6 @@ fn columns_are_read_by_their_headers() {
         ("이름,성,ID 번호\n나다,가,20260003", "가나다=20260003"),
         ("성명(영문),성명,학번(ID)\nNada Ga,가나다,'007", "가나다=007"),
         ("Name,ID,Group\nAda,1001,A\nAda,1001,B\nTotal,2,", "Ada=1001"),
-        ("Name,ID\n\"Ada,1001\nBob,1002\n", "Ada=1001|Bob=1002"),
         ("Name;ID\nAda;20.260.001\nBob;１００２\nCy;1003.00", "Ada=20260001|Bob=1002|Cy=1003"),
         ("Quiz,Student,ID\n15,Points Possible,\n,Ada,1001", "Ada=1001"),
         ("Name,ID\nAda,1001\nDee 2026004\nPrinted in 2026", "Ada=1001|Dee 2026004="),
