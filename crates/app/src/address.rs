@@ -1,5 +1,7 @@
 //! Constants and helpers for the URL options that the page's address, shared links and embeds have in common.
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+
 /// The value of `view` for the ring with its explanations. In an article, `view=ring` means the ring without them.
 pub(crate) const RING_WITH_TEXT: &str = "story";
 
@@ -17,16 +19,18 @@ pub(crate) enum Audience {
     Others,
 }
 
-/// `name=value&…`, with everything but unreserved characters percent-encoded.
+/// The characters that are percent-encoded in the value of an option.
+const ENCODED: AsciiSet = NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b',');
+
+/// `name=value&…`, with percent-encoded values. Colons stay readable.
 pub(crate) fn query(pairs: &[(&str, String)]) -> String {
-    let byte = |byte: u8| match byte {
-        b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b':' | b',' => {
-            char::from(byte).to_string()
-        }
-        _ => format!("%{byte:02X}"),
-    };
-    let encode_pair = |(name, value): &(&str, String)| {
-        format!("{name}={}", value.bytes().map(byte).collect::<String>())
-    };
+    const SET: &AsciiSet = &ENCODED.remove(b':');
+    let encode_pair =
+        |(name, value): &(&str, String)| format!("{name}={}", utf8_percent_encode(value, SET));
     pairs.iter().map(encode_pair).collect::<Vec<_>>().join("&")
+}
+
+/// The value of an option in an embed's URL, where a space is `+`.
+pub(crate) fn url_encode(value: &str) -> String {
+    utf8_percent_encode(value, &ENCODED).to_string().replace("%20", "+")
 }

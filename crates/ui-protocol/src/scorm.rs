@@ -12,8 +12,7 @@ const EMBED: &str = include_str!(concat!("../", env!("SLOTLAB_ASSETS"), "/embed/
 /// The package's files. `run` is the exercise's link from the `#` on, and `page` is the text of `slotlab.html`.
 pub fn package(title: &str, run: &str, page: String) -> Vec<(String, String)> {
     let title = if title.trim().is_empty() { "Slotlab" } else { title };
-    let escape =
-        |text: &str| text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;");
+    let escape = |text: &str| html_escape::encode_text_minimal(text).replace('"', "&quot;");
     let fill_in =
         |text: &str| text.replace("{run}", &escape(run)).replace("{title}", &escape(title));
     [

@@ -5,7 +5,7 @@ pub use slotlab_ui_protocol::view::article::{PICTURE_FILE_STEM, Snippet, Snippet
 
 use super::embed_figure;
 use crate::Session;
-use crate::address::{Audience, RING_WITH_TEXT};
+use crate::address::{Audience, RING_WITH_TEXT, url_encode};
 use crate::labs::editor::SEED;
 use crate::labs::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
 use crate::labs::sharing::view::poster;
@@ -370,17 +370,8 @@ fn attribute(option: &str) -> &str {
     }
 }
 
-fn url_encode(text: &str) -> String {
-    let encode_byte = |byte: u8| match byte {
-        b' ' => "+".to_owned(),
-        _ if byte.is_ascii_alphanumeric() || b"-.,_".contains(&byte) => char::from(byte).into(),
-        _ => format!("%{byte:02X}"),
-    };
-    text.bytes().map(encode_byte).collect()
-}
-
 fn escape_html(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('\n', "&#10;")
+    html_escape::encode_text_minimal(text).replace('"', "&quot;").replace('\n', "&#10;")
 }
 
 /// The snippet for each platform. A picture links to `link`.

@@ -247,10 +247,7 @@ impl Plot {
 }
 
 fn escape(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace(char::is_control, " ")
+    html_escape::encode_text(text).replace(char::is_control, " ")
 }
 
 /// The results as dot plots in a standalone SVG document.

@@ -110,12 +110,7 @@ fn pasted(listing: &str) -> Tab {
 }
 
 fn decode(value: &str) -> String {
-    let mut parts = value.split('%');
-    let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |text, part| {
-        let byte = u8::from_str_radix(&part[..2], 16).expect("two hex digits");
-        format!("{text}{}{}", char::from(byte), &part[2..])
-    })
+    percent_encoding::percent_decode_str(value).decode_utf8().expect("UTF-8").into_owned()
 }
 
 fn three_zones() -> Tab {

@@ -27,7 +27,7 @@ pub(super) fn draw(frames: &[Frame], still: &Still, lang: Lang, rules: &str) -> 
         )
     };
     let steps: String = EXTRA_WIDTHS.iter().map(step).collect();
-    let description = still.description.replace('&', "&amp;").replace('<', "&lt;");
+    let description = html_escape::encode_text_minimal(&still.description);
     // Unlike `display`, opacity does not disable the patterns that both drawings define.
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" height=\"{height}\" lang=\"{}\">\n\

@@ -171,7 +171,7 @@ fn caption_markup(PictureFrame { title, description: says, .. }: &PictureFrame) 
 }
 
 fn line(text: &str, y: f64, class: &str) -> String {
-    let text = text.replace('&', "&amp;").replace('<', "&lt;");
+    let text = html_escape::encode_text_minimal(text);
     format!("<text class=\"{class}\" x=\"24\" y=\"{y}\">{text}</text>")
 }
 

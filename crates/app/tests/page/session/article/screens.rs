@@ -34,13 +34,7 @@ Adding replica 10.9.0.4:6379 to 10.9.0.3:6379
 
 fn decoded(value: &str) -> String {
     let value = value.replace('+', " ");
-    let mut parts = value.split('%');
-    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
-    for part in parts {
-        bytes.push(u8::from_str_radix(&part[..2], 16).expect("hexadecimal"));
-        bytes.extend(&part.as_bytes()[2..]);
-    }
-    String::from_utf8(bytes).expect("UTF-8")
+    percent_encoding::percent_decode_str(&value).decode_utf8().expect("UTF-8").into_owned()
 }
 
 /// The options in an address's query and fragment.
