@@ -1,18 +1,14 @@
 //! Formats tables as text: aligned columns for a terminal, or CSV.
 
 use slotlab_engine::export::cell;
-
-/// The width of a text in terminal cells. Hangul and Chinese characters take two.
-pub(crate) fn width(text: &str) -> usize {
-    text.chars().map(|c| if matches!(c, '\u{2e80}'..='\u{d7a3}') { 2 } else { 1 }).sum()
-}
+use unicode_width::UnicodeWidthStr;
 
 /// Formats rows of equal length as aligned columns.
 pub fn aligned(lines: &[Vec<String>]) -> String {
-    let widest = |nth: usize| lines.iter().map(|line| width(&line[nth])).max().unwrap_or(0);
+    let widest = |nth: usize| lines.iter().map(|line| line[nth].width()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..lines.first().map_or(0, Vec::len)).map(widest).collect();
     let line = |cells: &Vec<String>| {
-        let pad = |(cell, to): (&String, &usize)| cell.clone() + &" ".repeat(to - width(cell) + 2);
+        let pad = |(cell, to): (&String, &usize)| cell.clone() + &" ".repeat(to - cell.width() + 2);
         cells.iter().zip(&widths).map(pad).collect::<String>().trim_end().to_owned() + "\n"
     };
     lines.iter().map(line).collect()

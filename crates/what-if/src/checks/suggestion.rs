@@ -2,27 +2,12 @@
 
 /// The known word with the smallest edit distance, if that is at most a third of `found`'s length, rounded up.
 pub fn nearest<'a>(found: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
-    let distance = |word: &str| edit_distance(&found.to_lowercase(), &word.to_lowercase());
+    let distance = |word: &str| strsim::levenshtein(&found.to_lowercase(), &word.to_lowercase());
     let best = known
         .into_iter()
         .map(|word| (distance(word), word))
         .min_by_key(|(distance, _)| *distance)?;
     (best.0 <= found.chars().count().div_ceil(3).max(1)).then_some(best.1)
-}
-
-/// The Levenshtein distance between two words.
-fn edit_distance(from: &str, to: &str) -> usize {
-    let to: Vec<char> = to.chars().collect();
-    let mut row: Vec<usize> = (0..=to.len()).collect();
-    for (nth, letter) in from.chars().enumerate() {
-        let mut corner = std::mem::replace(&mut row[0], nth + 1);
-        for at in 0..to.len() {
-            let replaced = corner + usize::from(letter != to[at]);
-            corner = row[at + 1];
-            row[at + 1] = replaced.min(corner + 1).min(row[at] + 1);
-        }
-    }
-    row[to.len()]
 }
 
 #[cfg(test)]

@@ -3,8 +3,9 @@
 use super::table::{Row, Table, causes_text, joined};
 use super::wrap::{COMMAND_INDENT, wrap};
 use super::{client, list, lost_writes, slots_down};
-use crate::table_text::{aligned, width};
+use crate::table_text::aligned;
 use slotlab_common::i18n::{Lang, word};
+use unicode_width::UnicodeWidthStr;
 
 /// The maximum number of targets that a short table names for a failing row.
 const MAX_TARGETS: usize = 4;
@@ -87,7 +88,7 @@ pub(super) fn to_text(layout: Layout, tables: &[Table], shown: &dyn Fn(&Row) -> 
         return String::new();
     }
     let fits =
-        |first: &Field| grid(layout, &rows, *first).lines().all(|it| width(it) <= layout.columns);
+        |first: &Field| grid(layout, &rows, *first).lines().all(|it| it.width() <= layout.columns);
     let first = Field::ALL.iter().map(|it| it.0).filter(fits).min().unwrap_or(Field::Verdict);
     let grid = grid(layout, &rows, first);
     let mut lines = grid.split_inclusive('\n');

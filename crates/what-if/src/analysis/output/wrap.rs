@@ -1,6 +1,8 @@
 //! Wraps text to the width of a terminal.
 
-use crate::table_text::width;
+use textwrap::core::Word;
+use textwrap::wrap_algorithms::wrap_first_fit;
+use unicode_width::UnicodeWidthStr;
 
 /// A line with this indentation is a command, which must stay one line to be copied.
 pub(crate) const COMMAND_INDENT: &str = "    ";
@@ -10,7 +12,7 @@ pub(crate) const COMMAND_INDENT: &str = "    ";
 pub fn wrap(text: &str, columns: usize) -> String {
     let mut out = String::new();
     for line in text.lines() {
-        if line.starts_with(COMMAND_INDENT) || width(line) <= columns {
+        if line.starts_with(COMMAND_INDENT) || line.width() <= columns {
             out += line;
         } else {
             wrap_line(line, columns, &mut out);
@@ -22,19 +24,18 @@ pub fn wrap(text: &str, columns: usize) -> String {
 
 fn wrap_line(line: &str, columns: usize, out: &mut String) {
     let (marker, rest) = line.split_at(marker_length(line));
+    let columns = columns.saturating_sub(marker.len());
+    let words = words(rest, columns);
+    let words: Vec<Word<'_>> = words
+        .iter()
+        .map(|word| Word { word, whitespace: " ", penalty: "", width: word.width() })
+        .collect();
+    let lines: Vec<String> = wrap_first_fit(&words, &[columns as f64])
+        .iter()
+        .map(|line| line.iter().map(|it| it.word).collect::<Vec<_>>().join(" "))
+        .collect();
     *out += marker;
-    let mut used = marker.len();
-    for (index, word) in words(rest, columns.saturating_sub(marker.len())).iter().enumerate() {
-        if 0 < index && columns < used + 1 + width(word) {
-            *out += &format!("\n{}", " ".repeat(marker.len()));
-            used = marker.len();
-        } else if 0 < index {
-            out.push(' ');
-            used += 1;
-        }
-        *out += word;
-        used += width(word);
-    }
+    *out += &lines.join(&format!("\n{}", " ".repeat(marker.len())));
 }
 
 /// The length of the indentation, with a list's `- ` or `1. `.
@@ -49,7 +50,7 @@ fn words(text: &str, max_width: usize) -> Vec<String> {
     let mut words = Vec::<String>::new();
     for word in text.split(' ').filter(|word| !word.is_empty()) {
         match words.last_mut() {
-            Some(last) if continues(last, word) && width(last) + width(word) < max_width => {
+            Some(last) if continues(last, word) && last.width() + word.width() < max_width => {
                 *last += &format!(" {word}");
             }
             _ => words.push(word.into()),
