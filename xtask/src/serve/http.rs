@@ -1,102 +1,117 @@
-//! A minimal HTTP server for development: GET and HEAD, with one thread and one connection per request.
-//!
-//! There is no keep-alive, so that a request which waits for a build never blocks another.
+//! The HTTP server for development and tests: GET and HEAD, with the page's security headers.
 
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpListener;
 use std::sync::Arc;
 use std::thread;
-use std::time::Duration;
+
+use anyhow::{Error, Result};
+use tiny_http::{Header, Method, Request, Server};
 
 use crate::policy::CONTENT_SECURITY_POLICY;
-
-/// The maximum request size in bytes. A browser's request for a page is smaller.
-const MAX_REQUEST_BYTES: u64 = 64 * 1024;
-const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
+use crate::progress;
 
 /// A complete HTTP response.
 pub(super) struct Response {
-    pub(super) status: &'static str,
+    pub(super) status: u16,
     pub(super) content_type: &'static str,
     pub(super) body: Vec<u8>,
 }
 
 impl Response {
     pub(super) fn ok(content_type: &'static str, body: impl Into<Vec<u8>>) -> Response {
-        Response { status: "200 OK", content_type, body: body.into() }
+        Response { status: 200, content_type, body: body.into() }
     }
 
     pub(super) fn not_found() -> Response {
         let body = b"There is no such file in the page.\n".to_vec();
-        Response { status: "404 Not Found", content_type: "text/plain; charset=utf-8", body }
+        Response { status: 404, content_type: "text/plain; charset=utf-8", body }
     }
 }
 
-/// Serves requests forever.
+/// Serves requests in the background. Each has its own thread, so that one which waits for a build blocks no other.
 pub(super) fn serve(
-    listener: &TcpListener,
+    listener: TcpListener,
     answer: impl Fn(&str) -> Response + Send + Sync + 'static,
-) {
+) -> Result<()> {
+    // Connections inherit this. tiny_http writes a head and its body separately, and the body would wait 40 ms for an ACK.
+    socket2::SockRef::from(&listener).set_tcp_nodelay(true)?;
+    let server = Server::from_listener(listener, None).map_err(Error::from_boxed)?;
     let answer = Arc::new(answer);
-    for stream in listener.incoming().flatten() {
-        let answer = Arc::clone(&answer);
-        thread::spawn(move || {
-            // Ignore errors: the browser may have closed the connection.
-            let _ = handle_connection(stream, &*answer);
-        });
-    }
-}
-
-fn handle_connection(stream: TcpStream, answer: &impl Fn(&str) -> Response) -> std::io::Result<()> {
-    stream.set_read_timeout(Some(WAIT_TIMEOUT))?;
-    let mut reader = BufReader::new((&stream).take(MAX_REQUEST_BYTES));
-    let mut request = String::new();
-    reader.read_line(&mut request)?;
-    skip_headers(&mut reader)?;
-    let response = match target(&request) {
-        Some(target) => answer(target),
-        None => Response { status: "405 Method Not Allowed", ..Response::not_found() },
-    };
-    write(&stream, &response, !request.starts_with("HEAD "))
-}
-
-fn skip_headers(reader: &mut impl BufRead) -> std::io::Result<()> {
-    let mut line = String::new();
-    while 2 < reader.read_line(&mut line)? {
-        line.clear();
-    }
+    thread::spawn(move || {
+        for request in server.incoming_requests() {
+            let answer = Arc::clone(&answer);
+            thread::spawn(move || respond(request, &*answer));
+        }
+        progress::failed("the server cannot accept connections any more");
+    });
     Ok(())
 }
 
-/// The path and query of `GET /path?query HTTP/1.1`.
-fn target(request: &str) -> Option<&str> {
-    let (method, rest) = request.split_once(' ')?;
-    let (target, _) = rest.split_once(' ')?;
-    ["GET", "HEAD"].contains(&method).then_some(target)
-}
-
-fn write(mut stream: &TcpStream, answer: &Response, has_body: bool) -> std::io::Result<()> {
-    let head = format!(
-        "HTTP/1.1 {}\r\nContent-Type: {}\r\nContent-Length: {}\r\n\
-         Content-Security-Policy: {CONTENT_SECURITY_POLICY}\r\n\
-         X-Content-Type-Options: nosniff\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n",
-        answer.status,
-        answer.content_type,
-        answer.body.len()
-    );
-    stream.write_all(head.as_bytes())?;
-    if has_body { stream.write_all(&answer.body) } else { Ok(()) }
+fn respond(request: Request, answer: &impl Fn(&str) -> Response) {
+    let Response { status, content_type, body } = match request.method() {
+        Method::Get | Method::Head => answer(request.url()),
+        _ => Response { status: 405, ..Response::not_found() },
+    };
+    // As from a static host, every file comes with its length and not in chunks.
+    let mut response = tiny_http::Response::from_data(body)
+        .with_status_code(status)
+        .with_chunked_threshold(usize::MAX);
+    for (name, value) in [
+        ("Content-Type", content_type),
+        ("Content-Security-Policy", CONTENT_SECURITY_POLICY),
+        ("X-Content-Type-Options", "nosniff"),
+        ("Cache-Control", "no-store"),
+    ] {
+        response.add_header(Header::from_bytes(name, value).expect("the headers are ASCII"));
+    }
+    // Ignore errors: the browser may have closed the connection.
+    let _ = request.respond(response);
 }
 
 #[cfg(test)]
 mod tests {
-    use super::target;
+    use std::io::{Write, read_to_string};
+    use std::net::{SocketAddr, TcpListener, TcpStream};
+    use std::sync::Barrier;
+    use std::time::Duration;
+
+    use super::{Response, serve};
+
+    fn start(answer: impl Fn(&str) -> Response + Send + Sync + 'static) -> SocketAddr {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let address = listener.local_addr().unwrap();
+        serve(listener, answer).unwrap();
+        address
+    }
+
+    fn send(address: SocketAddr, request: &str) -> TcpStream {
+        let mut stream = TcpStream::connect(address).unwrap();
+        stream.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
+        write!(stream, "{request} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+            .unwrap();
+        stream
+    }
 
     #[test]
-    fn only_get_and_head_have_a_target() {
-        assert_eq!(target("GET /www/boot.js?x=1 HTTP/1.1\r\n"), Some("/www/boot.js?x=1"));
-        assert_eq!(target("HEAD /slotlab.html HTTP/1.1\r\n"), Some("/slotlab.html"));
-        assert_eq!(target("POST / HTTP/1.1\r\n"), None);
-        assert_eq!(target("GET\r\n"), None);
+    fn only_get_and_head_are_answered() {
+        let address = start(|target| Response::ok("text/plain", target.repeat(10_000)));
+        let reply = |request| read_to_string(send(address, request)).unwrap();
+        assert!(reply("GET /a?b").ends_with("/a?b"));
+        let head = reply("HEAD /a?b");
+        assert!(head.contains("Content-Length: 40000\r\n") && head.ends_with("\r\n\r\n"), "{head}");
+        assert!(reply("POST /").starts_with("HTTP/1.1 405"));
+    }
+
+    #[test]
+    fn a_waiting_request_blocks_no_other() {
+        const REQUESTS: usize = 40;
+        let all_arrived = Barrier::new(REQUESTS);
+        let address = start(move |_| {
+            all_arrived.wait();
+            Response::ok("text/plain", "built")
+        });
+        for stream in [(); REQUESTS].map(|()| send(address, "GET /")) {
+            assert!(read_to_string(stream).unwrap().ends_with("built"));
+        }
     }
 }

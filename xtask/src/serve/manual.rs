@@ -28,7 +28,7 @@ pub(super) fn respond(path: &str) -> Response {
                  The terminal has the details. You can read the same pages in the folder docs/.\n"
             );
             let answer = Response::ok("text/plain; charset=utf-8", text);
-            return Response { status: "500 Internal Server Error", ..answer };
+            return Response { status: 500, ..answer };
         }
         *built = Some(start);
     }

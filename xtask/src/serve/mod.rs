@@ -13,7 +13,6 @@ use std::ffi::OsString;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::PathBuf;
 use std::sync::Arc;
-use std::thread;
 
 use anyhow::{Context, Result, bail};
 use lexopt::prelude::*;
@@ -31,7 +30,7 @@ pub(crate) fn run(arguments: Vec<OsString>) -> Result<()> {
     let address = listener.local_addr()?;
     let builds = Arc::new(Builds::new());
     let page = Page { folder: project::dev_page(), prefix: "", builds: Some(Arc::clone(&builds)) };
-    thread::spawn(move || http::serve(&listener, move |target| page.respond(target)));
+    http::serve(listener, move |target| page.respond(target))?;
     progress::ready(format_args!(
         "http://{address} is open; the page appears there when it is built"
     ));
@@ -53,7 +52,7 @@ pub(crate) fn folder(folder: PathBuf) -> Result<String> {
     let listener = open(0)?;
     let address = listener.local_addr()?;
     let page = Page { folder, prefix: PREFIX, builds: None };
-    thread::spawn(move || http::serve(&listener, move |target| page.respond(target)));
+    http::serve(listener, move |target| page.respond(target))?;
     Ok(format!("http://{address}{PREFIX}/"))
 }
 
