@@ -198,7 +198,7 @@ pub(super) fn shorten(text: &str) -> String {
 }
 
 /// The length in bytes of the variable name at the start of `text`.
-pub(super) fn name_len(text: &str) -> usize {
+fn name_len(text: &str) -> usize {
     let digit_first = text.starts_with(|c: char| c.is_ascii_digit());
     let end = text.find(|c: char| !(c.is_ascii_alphanumeric() || c == '_'));
     if digit_first { 0 } else { end.unwrap_or(text.len()) }

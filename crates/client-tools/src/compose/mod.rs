@@ -28,7 +28,6 @@ mod mentions;
 mod model;
 pub mod print;
 pub mod server_choice;
-mod shell;
 mod source;
 mod split;
 pub mod writable;
@@ -40,7 +39,6 @@ pub use diagnostic_code::{DiagnosticCode, Severity};
 pub use host_paths::{HOME, HOST_FOLDER, ROOT_VARIABLE, stored_path};
 pub use lab::LabFile;
 pub use mentions::mentioned;
-pub use shell::pipelines;
 pub use slotlab_common::model::files::Files;
 
 use build::BuildInputs;

@@ -45,6 +45,7 @@ mod unsupported;
 mod wrappers;
 
 pub use parse::outline::outline;
+pub use parse::pipelines::pipelines;
 pub use program_name::program;
 pub use replay_log::{Syscall, SyscallResult};
 pub use session::{ProgramCall, ShellSession, TerminalLine, is_incomplete, literal_command};

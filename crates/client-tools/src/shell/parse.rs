@@ -6,6 +6,7 @@
 
 mod lex;
 pub(super) mod outline;
+pub(super) mod pipelines;
 
 use super::limit::Limit;
 use super::syntax::{

@@ -143,7 +143,8 @@ fn is_read_only_line(line: &str, is_change: CommandFilter) -> bool {
     };
     !line.contains(['>', '`'])
         && !line.contains("$(")
-        && slotlab_client_tools::compose::pipelines(line).iter().flatten().all(only_reads)
+        && !line.contains("<(")
+        && slotlab_client_tools::shell::pipelines(line).iter().flatten().all(only_reads)
 }
 
 /// Whether a line typed at a redis-cli prompt counts as a change.

@@ -10,8 +10,7 @@ pub use slotlab_engine::sim::terminal::docker::command::{
 };
 
 use super::pipe_filters::Filter;
-use slotlab_client_tools::compose::pipelines;
-use slotlab_client_tools::shell::is_program;
+use slotlab_client_tools::shell::{is_program, pipelines};
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_engine::script::DIRECTIVES;

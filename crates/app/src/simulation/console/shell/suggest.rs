@@ -12,7 +12,7 @@ use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::log_index::until;
 use slotlab_client_tools::cli::args;
 use slotlab_client_tools::cli::io::OutputStream;
-use slotlab_client_tools::compose::pipelines;
+use slotlab_client_tools::shell::pipelines;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::quote::for_shell;
 use slotlab_common::primitives::{Slot, Time};
