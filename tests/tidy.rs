@@ -411,14 +411,9 @@ fn files(folders: &[&str]) -> Vec<File> {
 }
 
 fn find(folder: &Path, extension: &str, found: &mut Vec<PathBuf>) {
-    let entries = fs::read_dir(folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
-    for path in entries.flatten().map(|entry| entry.path()) {
-        if path.is_dir() {
-            find(&path, extension, found);
-        } else if path.extension().is_some_and(|it| it == extension) {
-            found.push(path);
-        }
-    }
+    let entries = walkdir::WalkDir::new(folder).follow_links(true).into_iter();
+    let paths = entries.map(|entry| entry.expect("the folder can be listed").into_path());
+    found.extend(paths.filter(|path| path.extension().is_some_and(|it| it == extension)));
 }
 
 fn root() -> &'static Path {

@@ -66,8 +66,7 @@ test('a pasted transcript is explained on a phone in Korean', async ({ open }) =
 });
 
 test('“Why?” explains an error while the lessons are loading', async ({ open }) => {
-  let release;
-  const held = new Promise((resolve) => { release = resolve; });
+  const { promise: held, resolve: release } = Promise.withResolvers();
   const prepare = (context) => context.route(/\/lessons\//, (route) => held.then(() => route.continue()));
   const page = await open({ prepare });
   await ready(page);

@@ -261,17 +261,11 @@ fn documents() -> Vec<PathBuf> {
 
 /// All files below a folder with this extension.
 fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).unwrap_or_else(|error| panic!("{folder:?}: {error}"));
-    let mut found = Vec::new();
-    for path in entries.flatten().map(|entry| entry.path()) {
-        if path.is_dir() && !path.ends_with(".vitepress") {
-            found.extend(files(&path, extension));
-        } else if path.extension().is_some_and(|it| it == extension) {
-            found.push(path);
-        }
-    }
-    found.sort();
-    found
+    let entries = walkdir::WalkDir::new(folder).follow_links(true).sort_by_file_name().into_iter();
+    let paths = entries
+        .filter_entry(|entry| entry.file_name() != ".vitepress")
+        .map(|entry| entry.expect("the folder can be listed").into_path());
+    paths.filter(|path| path.extension().is_some_and(|it| it == extension)).collect()
 }
 
 fn read(path: &Path) -> String {

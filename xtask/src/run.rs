@@ -112,16 +112,7 @@ pub(crate) fn try_output(program: &str, arguments: &[&str]) -> Option<String> {
 
 /// Where a program is, if it is on the path.
 pub(crate) fn which(program: &str) -> Option<PathBuf> {
-    let path = std::env::var_os("PATH")?;
-    let names = file_names(program, std::env::consts::OS);
-    std::env::split_paths(&path)
-        .find_map(|folder| names.iter().map(|name| folder.join(name)).find(|file| file.is_file()))
-}
-
-/// Node's folder on Windows also has an `npm` without an extension, which is a script for Git Bash.
-fn file_names(program: &str, os: &str) -> Vec<String> {
-    let extensions: &[&str] = if os == "windows" { &[".exe", ".cmd", ".bat"] } else { &[""] };
-    extensions.iter().map(|extension| format!("{program}{extension}")).collect()
+    which::which(program).ok()
 }
 
 /// The output stream to capture.
@@ -172,20 +163,8 @@ fn tee(from: Option<impl Read>, heard: &mut Vec<u8>, shown: &mut impl Write) -> 
 
 /// The text without colours, and without the lines that a progress bar wrote over.
 fn strip_terminal_codes(text: &str) -> String {
-    let mut kept = String::new();
-    for line in text.lines() {
-        let line = line.rsplit('\r').next().unwrap_or_default();
-        let mut escaped = false;
-        for character in line.chars() {
-            match (escaped, character) {
-                (false, '\x1b') => escaped = true,
-                (false, other) => kept.push(other),
-                (true, end) => escaped = !end.is_ascii_alphabetic(),
-            }
-        }
-        kept.push('\n');
-    }
-    kept
+    let lines = text.lines().map(|line| line.rsplit('\r').next().unwrap_or_default());
+    lines.map(|line| format!("{}\n", anstream::adapter::strip_str(line))).collect()
 }
 
 fn command_line(command: &Command) -> String {
@@ -226,12 +205,6 @@ mod tests {
     fn every_cargo_command_but_fmt_is_locked() {
         assert_eq!(super::locked(&["clippy", "--", "-D"]), ["clippy", "--locked", "--", "-D"]);
         assert_eq!(super::locked(&["fmt", "--check"]), ["fmt", "--check"]);
-    }
-
-    #[test]
-    fn programs_have_an_extension_only_on_windows() {
-        assert_eq!(super::file_names("npm", "windows"), ["npm.exe", "npm.cmd", "npm.bat"]);
-        assert_eq!(super::file_names("npm", "macos"), ["npm"]);
     }
 
     #[test]

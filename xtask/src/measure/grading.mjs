@@ -1,7 +1,6 @@
 // Grading a large class. `node xtask/src/measure/grading.mjs [students]` prints its hand-ins, for `slotlab grade`.
 
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { read, written } from '../../../tests/browser/hand-in.mjs';
 import { teacherTab } from '../../../tests/browser/learner.mjs';
 
@@ -68,4 +67,4 @@ export async function grading(page, address, hasDesign, students = STUDENTS) {
   return { [`${name}, s`]: took, [`${name}: longest without progress, s`]: pause / 1000, [`${name}: longest task, ms`]: task };
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) console.log(classText(Number(process.argv[2] ?? STUDENTS), true));
+if (import.meta.main) console.log(classText(Number(process.argv[2] ?? STUDENTS), true));

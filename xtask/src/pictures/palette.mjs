@@ -91,14 +91,14 @@ function countColours(images) {
  * @param {string} png in Base64
  */
 async function decode(png) {
-  const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (byte) => byte.charCodeAt(0))]));
+  const image = await createImageBitmap(new Blob([Uint8Array.fromBase64(png)]));
   const { width, height } = image;
   const context = new OffscreenCanvas(width, height).getContext('2d');
   if (!context) throw new Error('the browser has no 2D canvas');
   context.drawImage(image, 0, 0);
   const stream = new Blob([context.getImageData(0, 0, width, height).data]).stream().pipeThrough(new CompressionStream('deflate'));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  return bytes.toBase64();
 }
 
 /**

@@ -8,7 +8,6 @@ use super::blocks::{BlockKind, blocks};
 use super::score::Score;
 use sha1::{Digest, Sha1};
 use slotlab_what_if::checks::tokens::split_at_arrow;
-use std::fmt::Write;
 
 /// The front matter fields that affect the run.
 const FRONT_MATTER_FIELDS: [&str; 6] = ["id:", "server:", "lab:", "start:", "seed:", "run:"];
@@ -63,12 +62,7 @@ pub(super) fn digest(head: &str, body: &str) -> String {
 
 /// The first eight hex digits of a text's SHA-1.
 fn short_hash(text: &str) -> String {
-    let sum = Sha1::digest(text.as_bytes());
-    sum.iter().take(4).fold(String::new(), |mut hex, byte| {
-        // Writing to a string cannot fail.
-        _ = write!(hex, "{byte:02x}");
-        hex
-    })
+    base16ct::lower::encode_string(&Sha1::digest(text)[..4])
 }
 
 /// The seed of a student's run of an exercise. It differs between students and is always the same for one.

@@ -2,6 +2,7 @@
 // are to be expected in it; the answer is a line of JSON.
 
 import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
 
 /**
  * A client that works phase by phase. `expected`: what it may say while a node is gone; nothing else is
@@ -22,12 +23,12 @@ export function phases(expected) {
         await work(turn);
         done += 1;
         // Without a pause, client and server take a whole core.
-        await new Promise((resolve) => setTimeout(resolve, 10));
+        await sleep(10);
       } catch (error) {
         errors += 1;
         if (!errorsAreFine || !expected.test(error.message)) unexpected.push(String(error));
         // A client that is offline says so at once.
-        await new Promise((resolve) => setTimeout(resolve, 20));
+        await sleep(20);
       }
     }
     unexpected.push(...strange);

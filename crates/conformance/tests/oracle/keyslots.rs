@@ -16,18 +16,12 @@ fn keys_of(name: &str, recording: &Value) -> Vec<Case> {
 }
 
 fn check(row: &Value) -> Result<(), String> {
-    let key = unhex(row["key_hex"].as_str().ok_or("no key_hex")?).ok_or("key_hex is not hex")?;
+    let hex = row["key_hex"].as_str().ok_or("no key_hex")?;
+    let key = base16ct::mixed::decode_vec(hex).map_err(|_| "key_hex is not hex")?;
     let ours = Slot::of(&key).number();
     if row["slot"].as_u64() == Some(u64::from(ours)) {
         Ok(())
     } else {
         Err(format!("the slot is {}, ours {ours}", row["slot"]))
     }
-}
-
-fn unhex(text: &str) -> Option<Vec<u8>> {
-    (0..text.len())
-        .step_by(2)
-        .map(|at| u8::from_str_radix(text.get(at..at + 2)?, 16).ok())
-        .collect()
 }

@@ -63,17 +63,9 @@ fn played(path: &Path, wanted: &[String]) -> Option<(Result<(), String>, FactCov
 }
 
 fn transcripts(folder: &Path) -> Vec<PathBuf> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(folder).expect("the folder is in the repository") {
-        let path = entry.expect("it can be listed").path();
-        if path.is_dir() {
-            found.extend(transcripts(&path));
-        } else if path.extension().is_some_and(|ext| ext == "txt") {
-            found.push(path);
-        }
-    }
-    found.sort();
-    found
+    let entries = walkdir::WalkDir::new(folder).follow_links(true).sort_by_file_name().into_iter();
+    let paths = entries.map(|entry| entry.expect("the folder can be listed").into_path());
+    paths.filter(|path| path.extension().is_some_and(|it| it == "txt")).collect()
 }
 
 fn play(path: &Path, recorded: &str, shown: &mut FactCoverage) -> Result<(), String> {

@@ -41,8 +41,7 @@ impl Scripts {
 
     /// Parses and caches a script, and returns its digest.
     fn load(&mut self, source: &[u8]) -> Result<String, CommandError> {
-        let digest: String =
-            Sha1::digest(source).iter().map(|byte| format!("{byte:02x}")).collect();
+        let digest = base16ct::lower::encode_string(&Sha1::digest(source));
         if !self.0.contains_key(&digest) {
             let script = syntax::parse(source).ok_or_else(|| CommandError::text(NOT_SIMULATED))?;
             self.0.insert(digest.clone(), Arc::new(script));

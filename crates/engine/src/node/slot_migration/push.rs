@@ -78,13 +78,12 @@ pub(super) fn connected(node: &Node, job: &mut MigrationJob, now: Time, out: &mu
 
 /// Hex-encodes credentials, because a password may contain spaces and messages are split at spaces.
 fn hex(text: &str) -> String {
-    text.bytes().map(|byte| format!("{byte:02x}")).collect()
+    base16ct::lower::encode_string(text.as_bytes())
 }
 
 /// Checks the credentials of `ESTABLISH`: `user password` in hex, or `-` for none.
 fn check_login(node: &Node, login: &str) -> Result<(), &'static str> {
-    let byte = |at| u8::from_str_radix(login.get(at..at + 2)?, 16).ok();
-    let text: Vec<u8> = (0..login.len()).step_by(2).filter_map(byte).collect();
+    let text = base16ct::mixed::decode_vec(login).unwrap_or_default();
     let mut parts = text.splitn(2, |byte| *byte == b' ');
     match parts.next().zip(parts.next()) {
         None if node.users.is_open() => Ok(()),

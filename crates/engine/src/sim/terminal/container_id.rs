@@ -7,7 +7,7 @@ use slotlab_common::model::spec::ContainerIx;
 /// An id of 64 hexadecimal digits.
 pub(super) fn long_id(project: &str, name: &str) -> String {
     let first = Sha1::digest(format!("{project}/{name}"));
-    first.iter().chain(&Sha1::digest(first)).take(32).map(|byte| format!("{byte:02x}")).collect()
+    base16ct::lower::encode_string(&[&first[..], &Sha1::digest(first)[..12]].concat())
 }
 
 pub(super) fn container_id(spec: &Spec, ix: ContainerIx) -> String {
