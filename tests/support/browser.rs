@@ -25,6 +25,8 @@ pub(crate) struct Browser {
     pub(crate) files: BTreeMap<String, String>,
     /// How many pages were loaded.
     pub(crate) loads: u64,
+    /// The build that it loads.
+    pub(crate) build: u64,
 }
 
 impl Browser {
@@ -56,6 +58,7 @@ impl Browser {
             link,
             date: 1_800_000_000_000,
             tab_id: self.loads * 1000,
+            build: Some(self.build),
             article: None,
         };
         Session::start(&kept, Page::default())
@@ -93,7 +96,7 @@ impl Browser {
     pub(crate) fn carry_out(&mut self, session: &mut Session, effect: Effect) {
         match effect {
             Effect::SetPreference { ref key, ref value } => {
-                if !self.set(key, value) {
+                if !self.set_evicting_cache(key, value) {
                     session.update(BrowserMessage::SaveFailed {
                         effect,
                         is_full: self.quota.is_some(),

@@ -116,6 +116,8 @@ pub struct BrowserState {
     pub date: u64,
     /// A random number that identifies this window.
     pub tab_id: u64,
+    /// Identifies the published build. `None` in development and in the single file, which have no list of files.
+    pub build: Option<u64>,
     /// The run in the page's address, unless it was opened before a reload.
     pub link: Option<String>,
     /// The embed options, if an article shows the page in a frame.

@@ -19,7 +19,7 @@ mod wire_format;
 
 pub use packed::Packed;
 pub use unload::{UnloadEffects, UnloadUpdate};
-pub use wire_format::{WireFormat, pack, unpack};
+pub use wire_format::{WireFormat, pack, try_unpack, unpack};
 
 use crate::effect::BrowserState;
 use crate::page::Page;

@@ -6,6 +6,9 @@
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
+/// The key of the cached grading results, which can be computed again.
+pub const CACHE_KEY: &str = "grading-cache";
+
 /// A key-value store such as `localStorage`. Keys have no `slotlab.` prefix.
 pub trait StorageBackend {
     /// The value under a key.
@@ -14,6 +17,14 @@ pub trait StorageBackend {
     fn set(&mut self, key: &str, value: &str) -> bool;
     /// Removes a key.
     fn remove(&mut self, key: &str);
+
+    /// Like `set`, but gives up the cache if the value does not fit. A closing page cannot ask the session for space.
+    fn set_evicting_cache(&mut self, key: &str, value: &str) -> bool {
+        self.set(key, value) || {
+            self.remove(CACHE_KEY);
+            self.set(key, value)
+        }
+    }
 }
 
 impl StorageBackend for BTreeMap<String, String> {
@@ -43,7 +54,7 @@ pub struct StorageWrite {
 }
 
 impl StorageWrite {
-    /// Applies the write; false if the backend refused it and is unchanged.
+    /// Applies the write; false if the backend refused it, and its records are unchanged.
     pub fn apply(&self, backend: &mut dyn StorageBackend) -> bool {
         let read_if_unchanged = |(key, expected): &(String, Option<u64>)| {
             let value = backend.get(key)?;
@@ -52,7 +63,7 @@ impl StorageWrite {
         let replaced: Vec<(String, String)> =
             self.remove.iter().filter_map(read_if_unchanged).collect();
         let write = |backend: &mut dyn StorageBackend| {
-            self.value.as_ref().is_none_or(|value| backend.set(&self.key, value))
+            self.value.as_ref().is_none_or(|value| backend.set_evicting_cache(&self.key, value))
         };
         let is_written = write(backend);
         replaced.iter().for_each(|(key, _)| backend.remove(key));

@@ -36,3 +36,8 @@ pub fn pack(value: &impl Serialize) -> Vec<u8> {
 pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> T {
     postcard::from_bytes(bytes).expect("page and engine are of one build")
 }
+
+/// Like [`unpack`], for bytes that were stored.
+pub fn try_unpack<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+    postcard::from_bytes(bytes).ok()
+}

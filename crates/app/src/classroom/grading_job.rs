@@ -5,10 +5,14 @@ use crate::formats::hand_in::HandInError;
 use crate::formats::{CUSTOM_ID, ExerciseAttempt, Lesson};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+/// The SHA-1 of the texts of an exercise and a hand-in.
+pub(crate) type InputHash = [u8; 20];
+
 /// A grading job: everything that another thread needs to grade one hand-in.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct GradingJob {
     pub(crate) number: u64,
+    pub(crate) input_hash: InputHash,
     /// The exercise's file.
     pub(crate) exercise: String,
     #[serde(serialize_with = "to_json", deserialize_with = "from_json")]
@@ -35,6 +39,8 @@ fn from_json<'de, D: Deserializer<'de>>(
 #[derive(Debug, Serialize, Deserialize)]
 pub struct GradingResult {
     pub(crate) number: u64,
+    /// That of its job.
+    pub(crate) input_hash: InputHash,
     /// The grade, or why the hand-in could not be graded.
     #[serde(rename = "came")]
     pub(crate) result: Result<Grade, HandInError>,
@@ -47,18 +53,24 @@ pub(crate) const EVENTS_PER_PIECE: u64 = 1_500;
 impl GradingJob {
     /// Grades the hand-in to the end.
     pub fn grade(self) -> GradingResult {
-        let number = self.number;
+        let (number, input_hash) = (self.number, self.input_hash);
         match self.begin().and_then(|grading| grading.finish(EVENTS_PER_PIECE)) {
-            Ok((grade, details)) => GradingResult { number, result: Ok(grade), details },
-            Err(error) => {
-                GradingResult { number, result: Err(error), details: GradeDetails::default() }
+            Ok((grade, details)) => {
+                GradingResult { number, input_hash, result: Ok(grade), details }
             }
+            Err(error) => GradingResult {
+                number,
+                input_hash,
+                result: Err(error),
+                details: GradeDetails::default(),
+            },
         }
     }
     /// The result to report if grading it panics.
     pub fn refusal(&self) -> GradingResult {
         GradingResult {
             number: self.number,
+            input_hash: self.input_hash,
             result: Err(HandInError::Invalid),
             details: GradeDetails::default(),
         }

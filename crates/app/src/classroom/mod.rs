@@ -112,6 +112,7 @@ impl Classroom {
     pub(crate) fn of(browser: &BrowserState) -> Classroom {
         Classroom {
             teacher_storage: TeacherStorage::of(browser),
+            grader: Grader::with_cache(browser),
             state: read_tab_value(browser, STATE_KEY),
             change: read_tab_value(browser, change_review::CHANGE_KEY),
             feedback: read_tab_value(browser, feedback::FEEDBACK_KEY),

@@ -173,6 +173,7 @@ impl ClassroomHandler<'_> {
         let book = std::mem::take(&mut self.classroom.grader.book);
         self.stage_gradebook(&record_id(&book), None);
         self.classroom.state.deleted = Some(book);
+        self.delete_results();
         self.reload_gradebooks();
         self.cx.effects.push(Effect::Focus("gradebook-restore"));
     }

@@ -20,7 +20,7 @@ use crate::{Notice, Session};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
-use slotlab_ui_protocol::storage::StorageWrite;
+use slotlab_ui_protocol::storage::{CACHE_KEY, StorageWrite};
 
 impl Session {
     /// Copies the open lab's files, run and undo history into the in-memory lab store.
@@ -205,6 +205,9 @@ impl Session {
         else {
             return;
         };
+        if key == CACHE_KEY {
+            return;
+        }
         // Only a record is marked as unsaved, and is worth freeing space for. A preference is not.
         if self.storage.text(key).is_some() {
             self.storage.set_saved(key, false);

@@ -103,6 +103,7 @@ impl Session {
         // The teacher's side.
         self.classroom_handler().sync_classroom();
         self.classroom_handler().review_change(is_frame);
+        self.classroom_handler().save_results();
         if self.classroom.feedback.is_active() {
             feedback::sync(self);
         }

@@ -15,7 +15,7 @@ use slotlab_ui_protocol::messages::console::HEIGHT;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::{Page, Theme};
-use slotlab_ui_protocol::storage::StorageBackend;
+use slotlab_ui_protocol::storage::{StorageBackend, checksum};
 use slotlab_ui_protocol::update::EmbedWork;
 use slotlab_ui_protocol::view::point::Point;
 use std::collections::BTreeMap;
@@ -65,7 +65,14 @@ pub fn load_browser_state() -> BrowserState {
         article,
         date: js_sys::Date::now() as u64,
         tab_id: (js_sys::Math::random() * (1u64 << 53) as f64) as u64,
+        build: build(),
     }
+}
+
+/// The checksum of the page's list of scripts, programs and texts, whose names contain the hashes of their content.
+fn build() -> Option<u64> {
+    let files = document()?.get_element_by_id("file-list")?.text_content()?;
+    files.contains(".wasm").then(|| checksum(&files))
 }
 
 fn read_entries(storage: Option<Storage>) -> BTreeMap<String, String> {
@@ -96,7 +103,8 @@ impl StorageBackend for LocalStorage {
 /// Carries out a storage effect. Returns a message if that failed, or if the session asked for a confirmation.
 pub fn store(effect: Effect) -> Option<Message> {
     let succeeded = match &effect {
-        Effect::SetPreference { key, value } => set_or_remove(local_storage(), key, Some(value)),
+        Effect::SetPreference { key, value } => local_storage()
+            .is_some_and(|storage| LocalStorage(storage).set_evicting_cache(key, value)),
         Effect::RemovePreference(key) => set_or_remove(local_storage(), key, None),
         Effect::SetTabValue { key, value } => {
             set_or_remove(session_storage(), key, value.as_deref())

@@ -51,7 +51,12 @@ impl WorkReview {
         let wording = LessonWording::new(
             template.for_student(&attempt.hand_in.name, &attempt.log.value_seed()).ok()?,
         );
-        let job = GradingJob { number: 0, exercise: template.text.clone(), hand_in: Ok(attempt) };
+        let job = GradingJob {
+            number: 0,
+            input_hash: Default::default(),
+            exercise: template.text.clone(),
+            hand_in: Ok(attempt),
+        };
         Some(WorkReview::Running(Box::new((job.begin().ok()?, wording))))
     }
 

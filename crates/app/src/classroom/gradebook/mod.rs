@@ -1,8 +1,9 @@
 //! A gradebook and its grading, shared by the page and `slotlab grade`.
 //!
 //! Every hand-in is kept with its score, so a saved gradebook opens without replaying anything. A hand-in is replayed
-//! when it has no score for the current version of its exercise, or when its details are shown. Time and memory are
-//! linear in the number of hand-ins. Saving is in `saved_gradebooks`, and text in `classroom::view::gradebook`.
+//! when it has no score for the current version of its exercise, or when its details are shown and `result_cache` lacks
+//! them. Time and memory are linear in the number of hand-ins. Saving is in `saved_gradebooks`, and text in
+//! `classroom::view::gradebook`.
 //!
 //! Each submitted link has a receipt, which records where it came from. `owners` derives which students a hand-in
 //! counts for, `scoring` whether and how it counts, and `roster::target` the column and scale of the exported score.
@@ -21,6 +22,7 @@ mod owners;
 mod queue;
 mod receipt;
 mod record;
+mod result_cache;
 pub(crate) mod roster;
 mod roster_input;
 pub(crate) mod scoring;
@@ -55,6 +57,7 @@ use super::results::{ClassResults, SameRuns};
 use crate::formats::hand_in::HandInError;
 use crate::formats::{ExerciseAttempt, Lesson};
 use queue::{GradingQueue, job_key};
+use result_cache::{ResultCache, input_hash};
 use std::collections::BTreeMap;
 
 /// Collects hand-ins and grades them.
@@ -68,6 +71,7 @@ pub struct Grader {
     pub(super) selected_digests: Vec<String>,
     /// Replayed hand-ins, by [`job_key`].
     grades: BTreeMap<u64, GradingResult>,
+    cache: ResultCache,
     queue: GradingQueue,
     roster_cache: roster_input::RosterCache,
     owners_cache: owners::OwnersCache,
@@ -111,6 +115,7 @@ impl Grader {
         let Some(index) = self.queue.finish(graded.number) else { return };
         self.set_score(index, &graded);
         self.grades.insert(graded.number, graded);
+        self.cache.is_stale = true;
     }
     /// The number of replayed hand-ins and their total; `None` once all are replayed.
     pub fn progress(&self) -> Option<(usize, usize)> {
@@ -165,12 +170,14 @@ impl Grader {
     /// every change to the entries or the catalog.
     pub(crate) fn schedule(&mut self, detailed_digest: Option<&str>) {
         let mut old_grades = std::mem::take(&mut self.grades);
+        let mut cache = std::mem::take(&mut self.cache);
         let (mut unscored, mut scored) = (Vec::new(), Vec::new());
         for index in 0..self.book.entries.len() {
             let entry = &self.book.entries[index];
             let Some(exercise) = self.exercise(&entry.exercise) else { continue };
             let key = job_key(entry.id, &exercise.digest);
-            if let Some(grade) = old_grades.remove(&key) {
+            let cached = || cache.take(key, &exercise.text, &entry.text);
+            if let Some(grade) = old_grades.remove(&key).or_else(cached) {
                 self.set_score(index, &grade);
                 self.grades.insert(key, grade);
             } else if self.score(entry).is_none() {
@@ -181,6 +188,8 @@ impl Grader {
         }
         unscored.extend(scored);
         self.queue.replace(&unscored);
+        cache.is_stale = true;
+        self.cache = cache;
     }
     /// A job for another worker, if enough hand-ins are waiting to make starting one worthwhile.
     pub(crate) fn job_for_worker(&mut self) -> Option<GradingJob> {
@@ -195,14 +204,16 @@ impl Grader {
         } else if let Some(key) = self.queue.next_waiting().or_else(|| self.queue.first_open())
             && let Some(job) = self.job(key)
         {
-            self.queue.start(key, job.begin());
+            self.queue.start(job);
         }
     }
 
     fn job(&self, key: u64) -> Option<GradingJob> {
         let entry = &self.book.entries[self.queue.index(key)?];
         let exercise = self.exercise(&entry.exercise)?.text.clone();
-        Some(GradingJob { number: key, exercise, hand_in: ExerciseAttempt::read(&entry.text) })
+        let (input_hash, hand_in) =
+            (input_hash(&exercise, &entry.text), ExerciseAttempt::read(&entry.text));
+        Some(GradingJob { number: key, input_hash, exercise, hand_in })
     }
     fn set_score(&mut self, index: usize, grade: &GradingResult) {
         let entry = &mut self.book.entries[index];

@@ -3,7 +3,7 @@
 //! Invariant: nothing waits for another worker. When no job is left to hand out, unfinished ones are replayed here too.
 
 use crate::classroom::grading::Grading;
-use crate::classroom::grading_job::{EVENTS_PER_PIECE, GradingResult};
+use crate::classroom::grading_job::{EVENTS_PER_PIECE, GradingJob, GradingResult, InputHash};
 use crate::formats::hand_in::HandInError;
 use slotlab_common::primitives::order::Gather;
 use slotlab_ui_protocol::storage::checksum;
@@ -24,7 +24,7 @@ pub(super) struct GradingQueue {
     /// The keys of the jobs that have not been started.
     waiting: VecDeque<u64>,
     /// The job that is being replayed on this thread.
-    playing: Option<(u64, Result<Box<Grading>, HandInError>)>,
+    playing: Option<(u64, InputHash, Result<Box<Grading>, HandInError>)>,
     /// The number of jobs finished since the queue was last empty.
     done: usize,
 }
@@ -39,7 +39,7 @@ impl GradingQueue {
             self.done = 0;
         }
         self.open = jobs.iter().copied().gather();
-        self.playing.take_if(|(key, _)| !self.open.contains_key(key));
+        self.playing.take_if(|(key, ..)| !self.open.contains_key(key));
     }
     pub(super) fn progress(&self) -> Option<(usize, usize)> {
         (!self.open.is_empty()).then(|| (self.done, self.done + self.open.len()))
@@ -58,24 +58,24 @@ impl GradingQueue {
     }
     /// Marks a job as finished. Returns the index of its entry, unless the job is no longer wanted.
     pub(super) fn finish(&mut self, key: u64) -> Option<usize> {
-        self.playing.take_if(|(playing_key, _)| *playing_key == key);
+        self.playing.take_if(|(playing_key, ..)| *playing_key == key);
         self.open.remove(&key).inspect(|_| self.done += 1)
     }
 
     pub(super) fn is_playing(&self) -> bool {
         self.playing.is_some()
     }
-    pub(super) fn start(&mut self, key: u64, grading: Result<Grading, HandInError>) {
-        self.playing = Some((key, grading.map(Box::new)));
+    pub(super) fn start(&mut self, job: GradingJob) {
+        self.playing = Some((job.number, job.input_hash, job.begin().map(Box::new)));
     }
     /// Replays a piece of this thread's job. Returns its result once it is complete.
     pub(super) fn play(&mut self) -> Option<GradingResult> {
-        let (number, grading) = self.playing.as_mut()?;
+        let (number, input_hash, grading) = self.playing.as_mut()?;
         let result = match grading {
             Ok(grading) => grading.advance(EVENTS_PER_PIECE)?,
             Err(error) => Err(error.clone()),
         };
         let details = grading.as_mut().map(|it| it.take_details()).unwrap_or_default();
-        Some(GradingResult { number: *number, result, details })
+        Some(GradingResult { number: *number, input_hash: *input_hash, result, details })
     }
 }

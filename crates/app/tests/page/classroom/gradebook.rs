@@ -6,6 +6,7 @@ mod feedback;
 mod grade_changes;
 mod handed_out;
 mod kept_grades;
+mod result_cache;
 mod rosters;
 mod submitters;
 
