@@ -239,6 +239,8 @@ pub struct EmbedState {
     pub(crate) frame: super::embed_work::FrameState,
     /// Set if this embed is a figure.
     pub(crate) figure: Option<crate::labs::sharing::figure::Figure>,
+    /// The copies of the run on which the last command of a block was tried. The next copies reuse them.
+    pub(crate) spare_runs: Vec<Run>,
 }
 
 /// The controls, forms and editors of the open lesson, and the tour, challenges and practice.

@@ -159,7 +159,7 @@ pub struct AvailabilitySamples {
     /// The time of each observed change and the availability from then on, oldest first.
     pub list: Vec<(Time, SlotAvailability)>,
     /// The value of `World::availability_revision` when availability was last checked.
-    checked_revision: Option<u64>,
+    pub(crate) checked_revision: Option<u64>,
 }
 
 impl AvailabilitySamples {

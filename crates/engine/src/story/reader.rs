@@ -16,6 +16,7 @@ use slotlab_common::model::server_event::NoFailoverReason;
 use slotlab_common::model::server_event::ReplicaReason;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::model::{Config, ServerEvent};
+use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Millis, NodeId, Slot, Time};
 use std::sync::Arc;
 
@@ -57,12 +58,19 @@ impl Stories {
     /// The stories to show, with their indices. A server without slots that fails at the same time as a master, as in a
     /// shared power loss or partition, gets no story of its own.
     pub fn visible(&self) -> impl Iterator<Item = (usize, &Story)> {
-        let is_shown = |(_, story): &(usize, &Story)| {
-            let is_simultaneous_master =
-                |other: &Story| other.began == story.began && !other.slots.is_empty();
-            !story.slots.is_empty() || !self.all().any(is_simultaneous_master)
+        let masters = self.all().filter(|it| !it.slots.is_empty());
+        let mut master_failures: Vec<Time> = masters.map(|it| it.began).collect();
+        master_failures.arrange(Ord::cmp);
+        let is_shown = move |(_, story): &(usize, &Story)| {
+            !story.slots.is_empty() || master_failures.binary_search(&story.began).is_err()
         };
         self.all().enumerate().filter(is_shown)
+    }
+
+    /// Whether no story has been added or changed since `earlier` was cloned from these.
+    pub fn is_unchanged_since(&self, earlier: &Stories) -> bool {
+        self.list.len() == earlier.list.len()
+            && self.list.iter().zip(&earlier.list).all(|(a, b)| Arc::ptr_eq(a, b))
     }
 
     /// Reads the entries and samples that were added since the last call. `world` maps node IDs to containers.

@@ -13,9 +13,11 @@ pub mod branches;
 mod export;
 mod find_world;
 mod new_entries;
+mod reuse;
 
 pub use branches::Branches;
 pub use new_entries::RecordedReply;
+pub use reuse::clone_reusing;
 pub use slotlab_client_tools::recording::{Recording, RecordingContext, check, context, link};
 pub use slotlab_common::model::history::BranchId;
 pub use slotlab_common::model::recording_error::RecordingError;

@@ -184,6 +184,7 @@ impl RunningCommand {
             match &mut self.phase {
                 Phase::Searching(search) => {
                     self.pause = search.poll(&self.command, &mut budget)?;
+                    search.leave_copies(session);
                     self.phase = Phase::Waiting;
                 }
                 Phase::Waiting => {

@@ -10,7 +10,6 @@ use super::shell::address;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::{Container, ContainerIx, Program};
 use slotlab_engine::sim::{ClientId, EntryId, Place, World};
-use std::collections::BTreeMap;
 
 /// A `redis-cli` that the learner started.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -36,40 +35,53 @@ pub enum Foreground {
     Shell(Place),
 }
 
-/// An event that changes the stack of console programs.
+/// An event that concerns one console program.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum TerminalEvent {
     Opened(Terminal),
     /// A script that ends with `&`: it prints output, but does not receive input.
     Background(Terminal),
-    Typed(ClientId),
-    /// `docker exec -it NODE sh`
-    Entered(ContainerIx),
-    /// `exit` in that shell.
-    Left,
+    Typed,
 }
 
-/// The terminal events of one branch of a run, keyed by their log entry.
+/// The events of the console in one branch of a run. They are listed so that no question about the programs that are
+/// still open reads the events of those that have ended.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) struct Terminals(BTreeMap<EntryId, TerminalEvent>);
+pub(crate) struct Terminals {
+    /// Ordered by client, and then by log entry.
+    events: Vec<(ClientId, EntryId, TerminalEvent)>,
+    /// The client of each event. This list and the following ones are ordered by log entry.
+    clients: Vec<(EntryId, ClientId)>,
+    interactive: Vec<(EntryId, Terminal)>,
+    background: Vec<(EntryId, ClientId)>,
+    /// Each `docker exec -it NODE sh`, and `None` for an `exit` in such a shell.
+    shells: Vec<(EntryId, Option<ContainerIx>)>,
+}
+
+/// The items up to the entry `last`.
+fn up_to<T>(list: &[(EntryId, T)], last: EntryId) -> &[(EntryId, T)] {
+    &list[..list.partition_point(|it| it.0 <= last)]
+}
 
 impl Terminals {
     /// The latest interactive terminal for `node` that exists at the cursor. One whose connection was lost is skipped,
     /// because it would answer the next line with a connection error.
     pub(crate) fn find(&self, world: &World, node: ContainerIx, follow: bool) -> Option<&Terminal> {
-        let is_connected =
-            |client| world.clients().any(|view| view.id == client && !view.is_disconnected);
-        self.opened().rev().find(|terminal| {
+        let connected = world.clients().filter(|view| !view.is_disconnected);
+        let suitable = connected.filter_map(|view| self.get(view.id)).filter(|terminal| {
             terminal.node == node
                 && terminal.follows_redirects == follow
                 && terminal.is_interactive
-                && is_connected(terminal.client)
                 && !is_stale(world, terminal)
-        })
+        });
+        suitable.max_by_key(|terminal| terminal.client)
     }
     /// The terminal with this client.
     pub(crate) fn get(&self, client: ClientId) -> Option<&Terminal> {
-        self.opened().rev().find(|terminal| terminal.client == client)
+        match &self.events_of(client).first()?.2 {
+            TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => Some(terminal),
+            TerminalEvent::Typed => None,
+        }
     }
     /// The foreground program after the entry `last`; `None` if none has been started yet. `has_exited` tells if the
     /// user exited a program deliberately.
@@ -79,79 +91,68 @@ impl Terminals {
         last: EntryId,
         has_exited: impl Fn(ClientId) -> bool,
     ) -> Option<Foreground> {
-        let mut stack: Vec<Foreground> = Vec::new();
-        let mut last_interactive = None;
-        for event in self.0.range(..=last).map(|(_, event)| event) {
-            match *event {
-                TerminalEvent::Opened(terminal) => {
-                    last_interactive =
-                        Some(terminal).filter(|it| it.is_interactive).or(last_interactive);
-                    stack.push(Foreground::Cli(terminal.client));
-                }
-                TerminalEvent::Typed(client) => {
-                    stack.retain(|program| *program != Foreground::Cli(client));
-                    stack.push(Foreground::Cli(client));
-                }
-                TerminalEvent::Background(_) => {}
-                TerminalEvent::Entered(ix) => stack.push(Foreground::Shell(Place::Container(ix))),
-                TerminalEvent::Left => {
-                    let is_shell = |program: &Foreground| matches!(program, Foreground::Shell(_));
-                    if let Some(at) = stack.iter().rposition(is_shell) {
-                        stack.remove(at);
-                    }
-                }
-            }
-        }
-        stack.retain(|program| match program {
-            Foreground::Cli(client) => {
-                is_open(world, *client) && !self.get(*client).is_some_and(|it| is_stale(world, it))
-            }
-            Foreground::Shell(Place::Container(ix)) => is_up(world, *ix),
-            Foreground::Shell(Place::Host) | Foreground::NewCli(_) => true,
+        let programs = world.clients().filter_map(|view| {
+            let events = self.events_of(view.id);
+            let (_, at, event) = events[..events.partition_point(|it| it.1 <= last)].last()?;
+            let has_input = !matches!(event, TerminalEvent::Background(_))
+                && !self.get(view.id).is_some_and(|it| is_stale(world, it));
+            has_input.then_some((*at, Foreground::Cli(view.id)))
         });
-        let below = last_interactive.map(|it| {
-            if has_exited(it.client) {
+        let top = programs.chain(self.top_shell(world, last)).max_by_key(|it| it.0);
+        top.map(|(_, program)| program).or_else(|| {
+            let (_, terminal) = up_to(&self.interactive, last).last()?;
+            Some(if has_exited(terminal.client) {
                 Foreground::Shell(Place::Host)
             } else {
-                Foreground::NewCli(it.node)
+                Foreground::NewCli(terminal.node)
+            })
+        })
+    }
+
+    /// The last shell in a running container that was entered and not left, up to the entry `last`.
+    fn top_shell(&self, world: &World, last: EntryId) -> Option<(EntryId, Foreground)> {
+        let mut exits = 0;
+        for &(at, container) in up_to(&self.shells, last).iter().rev() {
+            match container {
+                None => exits += 1,
+                Some(_) if 0 < exits => exits -= 1,
+                Some(ix) if is_up(world, ix) => {
+                    return Some((at, Foreground::Shell(Place::Container(ix))));
+                }
+                Some(_) => {}
             }
-        });
-        stack.pop().or(below)
+        }
+        None
     }
 
     /// The entry that opened this client, if it is an interactive `redis-cli`.
     pub(crate) fn opened_at(&self, client: ClientId) -> Option<EntryId> {
-        let is_own = |it: &TerminalEvent| matches!(it, TerminalEvent::Opened(it) if it.client == client && it.is_interactive);
-        self.0.iter().rev().find(|(_, event)| is_own(event)).map(|(at, _)| *at)
+        let (_, at, event) = self.events_of(client).first()?;
+        matches!(event, TerminalEvent::Opened(it) if it.is_interactive).then_some(*at)
     }
 
     /// The first client that one of these entries opened or typed to.
     pub(crate) fn client_in(&self, entries: std::ops::RangeInclusive<EntryId>) -> Option<ClientId> {
-        self.0.range(entries).find_map(|(_, event)| match *event {
-            TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => {
-                Some(terminal.client)
-            }
-            TerminalEvent::Typed(client) => Some(client),
-            TerminalEvent::Entered(_) | TerminalEvent::Left => None,
-        })
+        let first = self.clients.partition_point(|it| it.0 < *entries.start());
+        self.clients.get(first).filter(|it| entries.contains(&it.0)).map(|it| it.1)
     }
 
     /// The scripts that were started with `&` up to the entry `last`.
     pub(crate) fn background_jobs(&self, last: EntryId) -> impl Iterator<Item = ClientId> {
-        self.0.range(..=last).filter_map(|(_, event)| match event {
-            TerminalEvent::Background(terminal) => Some(terminal.client),
-            _ => None,
-        })
+        up_to(&self.background, last).iter().map(|it| it.1)
     }
 
-    fn opened(&self) -> impl DoubleEndedIterator<Item = &Terminal> {
-        self.0.values().filter_map(|event| match event {
-            TerminalEvent::Opened(terminal) | TerminalEvent::Background(terminal) => Some(terminal),
-            TerminalEvent::Typed(_) | TerminalEvent::Entered(_) | TerminalEvent::Left => None,
-        })
+    fn events_of(&self, client: ClientId) -> &[(ClientId, EntryId, TerminalEvent)] {
+        let rest = &self.events[self.events.partition_point(|it| it.0 < client)..];
+        &rest[..rest.partition_point(|it| it.0 == client)]
+    }
+    fn add(&mut self, at: EntryId, client: ClientId, event: TerminalEvent) {
+        self.events.insert(self.events.partition_point(|it| it.0 <= client), (client, at, event));
+        self.clients.push((at, client));
     }
     pub(crate) fn open(&mut self, at: EntryId, terminal: Terminal) {
-        self.0.insert(at, TerminalEvent::Opened(terminal));
+        self.interactive.extend(terminal.is_interactive.then_some((at, terminal)));
+        self.add(at, terminal.client, TerminalEvent::Opened(terminal));
     }
     pub(crate) fn open_script(&mut self, at: EntryId, client: ClientId, is_background: bool) {
         // A script reads no Redis commands, so its node is never used.
@@ -161,27 +162,29 @@ impl Terminals {
             follows_redirects: false,
             is_interactive: false,
         };
-        self.0.insert(
-            at,
-            if is_background {
-                TerminalEvent::Background(terminal)
-            } else {
-                TerminalEvent::Opened(terminal)
-            },
-        );
+        if is_background {
+            self.background.push((at, client));
+            self.add(at, client, TerminalEvent::Background(terminal));
+        } else {
+            self.open(at, terminal);
+        }
     }
 
     pub(crate) fn typed(&mut self, at: EntryId, client: ClientId) {
-        self.0.insert(at, TerminalEvent::Typed(client));
+        self.add(at, client, TerminalEvent::Typed);
     }
     pub(crate) fn enter(&mut self, at: EntryId, ix: ContainerIx) {
-        self.0.insert(at, TerminalEvent::Entered(ix));
+        self.shells.push((at, Some(ix)));
     }
     pub(crate) fn leave(&mut self, at: EntryId) {
-        self.0.insert(at, TerminalEvent::Left);
+        self.shells.push((at, None));
     }
     pub(crate) fn forget_from(&mut self, entry: EntryId) {
-        self.0.split_off(&entry);
+        self.events.retain(|it| it.1 < entry);
+        self.clients.retain(|it| it.0 < entry);
+        self.interactive.retain(|it| it.0 < entry);
+        self.background.retain(|it| it.0 < entry);
+        self.shells.retain(|it| it.0 < entry);
     }
 }
 
@@ -191,10 +194,6 @@ fn is_stale(world: &World, terminal: &Terminal) -> bool {
     world.has_dead_connection(terminal.client)
         && world.node(terminal.node).is_some()
         && !world.has_lost_network(terminal.node)
-}
-
-fn is_open(world: &World, client: ClientId) -> bool {
-    world.clients().any(|view| view.id == client)
 }
 
 fn is_up(world: &World, ix: ContainerIx) -> bool {

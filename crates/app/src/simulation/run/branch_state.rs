@@ -11,9 +11,9 @@ use super::story_steps::{NarrationStep, narration_steps};
 use crate::simulation::console::shell::reply::ShellReply;
 use crate::simulation::console::terminal::Terminals;
 use slotlab_common::model::Spec;
-use slotlab_engine::sim::{ClientId, EntryId, Place};
+use slotlab_engine::sim::{ClientId, Entry, EntryId, Place};
 use slotlab_engine::story::Stories;
-use slotlab_engine::timeline::Timeline;
+use slotlab_engine::timeline::{Timeline, clone_reusing};
 use std::collections::BTreeMap;
 
 /// The terminal state and derived data of one branch.
@@ -25,6 +25,8 @@ pub(crate) struct BranchData {
     pub(crate) stories: Stories,
     /// The narrated steps of `stories` and `operations`.
     pub(crate) narration_steps: Vec<NarrationStep>,
+    /// The stories and the number of the operations' chapters from which those steps were computed.
+    narrated: (Stories, usize),
     pub(crate) operations: Operations,
     pub(crate) placement: ServerPlacement,
     /// The client that each action started, by the index of the action.
@@ -50,6 +52,7 @@ impl BranchData {
             stories: Stories::default(),
             operations: Operations::default(),
             narration_steps: Vec::new(),
+            narrated: Default::default(),
             started_clients: Vec::new(),
             baselines: Vec::new(),
             prompts: BTreeMap::new(),
@@ -77,12 +80,39 @@ impl BranchData {
         data.replies.split_off(&entry);
         data
     }
+    /// A clone that takes from `spare` what precedes the entry of `log` at `last_shared`, which both have.
+    pub(super) fn clone_reusing(
+        &self,
+        spare: BranchData,
+        log: &[Entry],
+        last_shared: usize,
+    ) -> BranchData {
+        let entry = &log[last_shared];
+        let baselines = self.baselines.partition_point(|it| it.1.at < entry.at);
+        BranchData {
+            terminals: self.terminals.clone(),
+            index: self.index.clone_reusing(spare.index, last_shared),
+            stories: self.stories.clone(),
+            narration_steps: self.narration_steps.clone(),
+            narrated: self.narrated.clone(),
+            operations: self.operations.clone(),
+            placement: self.placement.clone(),
+            started_clients: self.started_clients.clone(),
+            baselines: clone_reusing(&self.baselines, spare.baselines, baselines),
+            prompts: clone_map_reusing(&self.prompts, spare.prompts, entry.id),
+            replies: clone_map_reusing(&self.replies, spare.replies, entry.id),
+        }
+    }
     /// Indexes the new log entries, and updates the stories and narration steps.
     pub(crate) fn index_new_entries(&mut self, timeline: &Timeline, places: &ClientPlaces) {
         let clients = BranchClients { terminals: &self.terminals, places };
         self.index.read(timeline.whole_log(), timeline.world().spec(), &clients);
         self.stories.read_branch(timeline);
-        self.narration_steps = narration_steps(&self.stories, &self.operations);
+        let chapters = self.operations.all().map(|(_, it)| it.chapters.len()).sum();
+        if !self.stories.is_unchanged_since(&self.narrated.0) || chapters != self.narrated.1 {
+            self.narration_steps = narration_steps(&self.stories, &self.operations);
+            self.narrated = (self.stories.clone(), chapters);
+        }
     }
     /// Notes the action with this index in place of any later ones. Actions of one moment share the first baseline.
     pub(super) fn record_action(
@@ -121,6 +151,17 @@ impl BranchData {
         let mut typed = self.prompts.values().rev();
         typed.find(|(typed_to, _)| *typed_to == Some(client)).map(|(_, prompt)| prompt.as_str())
     }
+}
+
+/// A copy of `source` that keeps the values of `spare` before the entry `end`.
+fn clone_map_reusing<T: Clone>(
+    source: &BTreeMap<EntryId, T>,
+    mut spare: BTreeMap<EntryId, T>,
+    end: EntryId,
+) -> BTreeMap<EntryId, T> {
+    spare.split_off(&end);
+    spare.extend(source.range(end..).map(|(entry, value)| (*entry, value.clone())));
+    spare
 }
 
 struct BranchClients<'a> {

@@ -13,6 +13,7 @@ use slotlab_common::model::{ServerEvent, Spec};
 use slotlab_engine::sim::docker::{ComposeUp, start_error};
 use slotlab_engine::sim::entry::Cause;
 use slotlab_engine::sim::{Action, ClientId, ContainerEvent, Entry, EntryKind, EntrySource, Place};
+use slotlab_engine::timeline::clone_reusing;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A line that Docker shows after `docker compose up -d`.
@@ -58,8 +59,8 @@ pub struct Index {
     compose_up: ComposeUp,
     up_steps: Vec<usize>,
     printed: Vec<DockerLine>,
-    /// The log position and exit code of each of the learner's programs that has ended.
-    exits: BTreeMap<ClientId, (usize, i32)>,
+    /// Each of the learner's programs that has ended, in the order of their ids, with its log position and exit code.
+    exits: Vec<(ClientId, usize, i32)>,
     /// The unterminated last line of each job's output.
     partial_lines: BTreeMap<ClientId, String>,
     writes: Vec<usize>,
@@ -87,13 +88,35 @@ impl Index {
             compose_up: ComposeUp::new(spec),
             up_steps: Vec::new(),
             printed: Vec::new(),
-            exits: BTreeMap::new(),
+            exits: Vec::new(),
             partial_lines: BTreeMap::new(),
             writes: Vec::new(),
             key_workloads: Vec::new(),
             membership: Vec::new(),
             replicas: BTreeSet::new(),
             replica_moves: Vec::new(),
+        }
+    }
+    /// A clone that takes from `spare` the lines before the log position `end`, up to which the logs are the same.
+    pub(super) fn clone_reusing(&self, spare: Index, end: usize) -> Index {
+        let printed = self.printed.partition_point(|line| line.position < end);
+        Index {
+            printed: clone_reusing(&self.printed, spare.printed, printed),
+            entries_read: self.entries_read,
+            by_importance: self.by_importance.clone(),
+            by_container: self.by_container.clone(),
+            logged: self.logged.clone(),
+            terminals: self.terminals.clone(),
+            typed: self.typed.clone(),
+            compose_up: self.compose_up.clone(),
+            up_steps: self.up_steps.clone(),
+            exits: self.exits.clone(),
+            partial_lines: self.partial_lines.clone(),
+            writes: self.writes.clone(),
+            key_workloads: self.key_workloads.clone(),
+            membership: self.membership.clone(),
+            replicas: self.replicas.clone(),
+            replica_moves: self.replica_moves.clone(),
         }
     }
     /// The entries of at least this importance. `Routine` entries are never included.
@@ -145,7 +168,9 @@ impl Index {
     }
     /// The exit code of one of the learner's programs, if it ended within the first `end` log entries.
     pub fn exit_code(&self, client: ClientId, end: usize) -> Option<i32> {
-        self.exits.get(&client).filter(|(position, _)| *position < end).map(|(_, code)| *code)
+        let (_, position, code) =
+            self.exits[self.exits.binary_search_by_key(&client, |it| it.0).ok()?];
+        (position < end).then_some(code)
     }
 
     /// Indexes the log entries that were added since the last call.
@@ -249,7 +274,10 @@ impl Index {
         match (&entry.kind, clients.place(client)) {
             (EntryKind::Output(_), _) if in_terminal => self.terminals.push(position),
             (EntryKind::Ended(code), _) if in_terminal => {
-                self.exits.insert(client, (position, *code));
+                match self.exits.binary_search_by_key(&client, |it| it.0) {
+                    Ok(at) => self.exits[at] = (client, position, *code),
+                    Err(at) => self.exits.insert(at, (client, position, *code)),
+                }
             }
             (EntryKind::Output(output), Some(Place::Container(container))) => {
                 let mut text = self.partial_lines.remove(&client).unwrap_or_default();

@@ -40,6 +40,8 @@ type Score = ((usize, usize), bool);
 pub(super) struct PauseSearch {
     /// A copy of the session in which only time passes. Each try starts from a copy of it.
     idle_session: Session,
+    /// The run of the last try, which the next copy reuses.
+    spare_run: Option<Run>,
     started: Time,
     pause: Pause,
     trial: Option<(Session, Execution)>,
@@ -53,15 +55,17 @@ pub(super) struct PauseSearch {
 }
 
 impl PauseSearch {
-    pub(super) fn new(command: &BlockCommand, session: &Session, started: Time) -> PauseSearch {
+    pub(super) fn new(command: &BlockCommand, session: &mut Session, started: Time) -> PauseSearch {
         let info = CommandInfo { text: command.text.clone(), ..CommandInfo::default() };
         let untruncated_command = info.without_truncation().map(|(text, _)| BlockCommand {
             text: format!("{text}| cat"),
             output: Vec::new(),
             ..command.clone()
         });
+        let mut spare_runs = std::mem::take(&mut session.embed.spare_runs);
         PauseSearch {
-            idle_session: copy(session),
+            idle_session: copy(session, spare_runs.pop()),
+            spare_run: spare_runs.pop(),
             started,
             pause: Pause::default(),
             trial: None,
@@ -87,6 +91,14 @@ impl PauseSearch {
         }
     }
 
+    /// Leaves the copies of the run in `session`, for the next search.
+    pub(super) fn leave_copies(&mut self, session: &mut Session) {
+        session
+            .embed
+            .spare_runs
+            .extend(self.spare_run.take().into_iter().chain(self.idle_session.run.take()));
+    }
+
     /// Does one step of the search, and returns whether it has ended.
     fn step(&mut self, command: &BlockCommand, budget: &mut u64) -> Option<bool> {
         let untruncated_trial = self.untruncated_command.as_ref().filter(|_| !self.has_untruncated);
@@ -98,7 +110,7 @@ impl PauseSearch {
             ) {
                 return None;
             }
-            let mut session = copy(&self.idle_session);
+            let mut session = copy(&self.idle_session, self.spare_run.take());
             let execution = Execution::start(untruncated_trial.unwrap_or(command), &mut session);
             self.trial = execution.ok().map(|it| (session, it));
             return Some(self.trial.is_none());
@@ -113,6 +125,7 @@ impl PauseSearch {
                 self.started + expiry_limit.min(Millis(2 * MAX_PAUSE.0)) <= *it
             }
         });
+        self.spare_run = session.run.take();
         (self.trial, self.has_untruncated) = (None, untruncated_trial.is_some());
         let excess = |line: &String| line.len().saturating_sub(LONG_LINE_BYTES) / 10;
         self.lines += reply.lines.len()
@@ -149,9 +162,12 @@ impl PauseSearch {
 }
 
 /// Copies the parts of the session that affect the result of a command.
-fn copy(session: &Session) -> Session {
+fn copy(session: &Session, spare: Option<Run>) -> Session {
     let mut copy = Session::empty(session.page.clone(), LabStore::default());
-    copy.run = session.run.as_ref().map(Run::duplicate);
+    copy.run = session.run.as_ref().map(|run| match spare {
+        Some(spare) => run.duplicate_reusing(spare),
+        None => run.duplicate(),
+    });
     (copy.editor, copy.embed.article) = (session.editor.clone(), session.embed.article.clone());
     (copy.console.node, copy.console.follows_redirects, copy.console.fallback_node) =
         (session.console.node, session.console.follows_redirects, session.console.fallback_node);
