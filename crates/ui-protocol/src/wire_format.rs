@@ -1,7 +1,11 @@
 //! Serializes the values that are sent between the page and the engine, using postcard.
 
+mod reader;
+
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+
+use reader::Reader;
 
 /// Serialization for the types that are sent often. It is implemented in this crate so that it is compiled once. The
 /// generic [`pack`] and [`unpack`] are compiled in the calling crate, again after every change to the engine or a
@@ -34,7 +38,8 @@ pub fn pack(value: &impl Serialize) -> Vec<u8> {
 
 /// The value that was [`pack`]ed. Panics on any other bytes.
 pub fn unpack<T: DeserializeOwned>(bytes: &[u8]) -> T {
-    postcard::from_bytes(bytes).expect("page and engine are of one build")
+    let Ok(value) = T::deserialize(&mut Reader(bytes));
+    value
 }
 
 /// Like [`unpack`], for bytes that were stored.
