@@ -13,7 +13,7 @@ pub(super) const FILE: &str = "xtask/late-functions.txt";
 
 const HEADER: &str = "\
 # The engine's functions that may arrive after its first part, by part. `cargo xtask trace` writes this file.
-# A function that is not listed is in the first part. If a visitor waits for a function, delete its line.
+# A function that is not listed goes with its earliest caller. If a visitor waits for a function, delete its line.
 ";
 
 /// The part of each listed function, as an index of [`PARTS`].

@@ -5,7 +5,7 @@
 //! from that list and the call graph, and `cut` writes the parts, so the same program always gives the same parts. A
 //! wrong line only costs time: the engine waits for the part that it lacks. `trace` writes the list anew.
 //!
-//! An unlisted function is in the first part, and a library's function goes with its earliest caller. `trace` replays
+//! An unlisted function, such as a library's, goes with its earliest caller. `trace` replays
 //! visits with several timings, because which functions run depends on when a press lands. It lists no `clone`, because
 //! a checkpoint clones whatever exists at its moment. `#[inline(never)]` keeps a rarely used function out of the first
 //! part.

@@ -81,22 +81,20 @@ impl CallGraph {
         Plan { owners, entries }
     }
 
-    /// Slotlab's own functions follow the list. A library's function goes with its earliest caller, because whether it
-    /// runs depends on the data, as when a list grows. If it is called through a pointer, any part may be that caller.
+    /// A function goes with its earliest caller, unless the list says that it may arrive later. All instances of a
+    /// generic function have one name, so only their callers tell them apart. A library's function is never listed,
+    /// because whether it runs depends on the data, as when a list grows. If a function is called through a pointer, any
+    /// part may be its caller.
     fn owners(&self, list: &LateFunctions) -> Vec<usize> {
-        let initial = |(nth, function): (usize, &Function)| match &function.name {
-            Some(name) => list.part_of(name),
-            None if self.roots.contains(&nth) => 0,
-            None => LAST_PART,
-        };
-        let mut owners: Vec<usize> = self.functions.iter().enumerate().map(initial).collect();
-        let mut pending: Vec<usize> = (0..owners.len()).collect();
-        while let Some(caller) = pending.pop() {
-            for &callee in &self.functions[caller].callees {
-                if self.functions[callee].name.is_none() && owners[caller] < owners[callee] {
-                    owners[callee] = owners[caller];
-                    pending.push(callee);
-                }
+        let listed =
+            |nth: usize| self.functions[nth].name.as_ref().map_or(0, |it| list.part_of(it));
+        let mut owners = vec![LAST_PART; self.functions.len()];
+        let mut calls: Vec<(usize, usize)> = self.roots.iter().map(|root| (0, *root)).collect();
+        while let Some((callers_part, callee)) = calls.pop() {
+            let part = listed(callee).max(callers_part);
+            if part < owners[callee] {
+                owners[callee] = part;
+                calls.extend(self.functions[callee].callees.iter().map(|next| (part, *next)));
             }
         }
         owners
@@ -179,11 +177,16 @@ mod tests {
     }
 
     #[test]
-    fn a_function_that_is_not_listed_is_in_the_first_part() {
-        let graph =
-            graph(&[("a", 9, &[1]), ("b", 9, &[0, 2]), ("c", 9, &[3]), ("new", 9, &[])], &[0]);
-        let plan = graph.plan(&list("[course] b [rest] c old"));
-        assert_eq!(plan.owners, [0, 1, 2, 0]);
+    fn each_instance_of_a_function_that_is_not_listed_goes_with_its_earliest_caller() {
+        let functions: [(_, _, &[usize]); 5] = [
+            ("a", 9, &[1, 3]),
+            ("b", 9, &[0, 2, 4]),
+            ("c", 9, &[3, 4]),
+            ("new", 9, &[]),
+            ("new", 9, &[]),
+        ];
+        let plan = graph(&functions, &[0]).plan(&list("[course] b [rest] c old"));
+        assert_eq!(plan.owners, [0, 1, 2, 0, 1]);
         assert_eq!(plan.entries, [BTreeSet::new(), [1].into(), [2].into()]);
     }
 
@@ -193,7 +196,7 @@ mod tests {
             (LIBRARY, LARGE, &[5]),
             (LIBRARY, LARGE, &[0, 1]),
             (LIBRARY, LARGE, &[]),
-            (LIBRARY, LARGE, &[]),
+            (LIBRARY, LARGE, &[4]),
             ("early", 9, &[1]),
             ("late", 9, &[0, 2]),
         ];
