@@ -91,7 +91,7 @@ impl Grader {
         }
         let text = (!lines.is_empty()).then(|| format!("{}\n{lines}", header(build, &lines)));
         let (key, sum) = (CACHE_KEY.to_owned(), text.as_deref().map(checksum));
-        (std::mem::replace(&mut self.cache.stored, sum) != sum).then(|| match text {
+        (std::mem::replace(&mut self.cache.stored, sum) != sum).then_some(match text {
             Some(value) => Effect::SetPreference { key, value },
             None => Effect::RemovePreference(key),
         })
