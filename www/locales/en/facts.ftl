@@ -38,7 +38,7 @@ fact-fail =
         [one] 1 master reports it
        *[other] { $reports } masters report it
     }, { $needed } needed
-fact-fail-heard = { $from } tells { $who } that { $peer } is FAIL
+fact-fail-received = { $from } tells { $who } that { $peer } is FAIL
 fact-fail-cleared = { $who } no longer marks { $peer } as FAIL: { $why }
 why-replica-reachable = it answers, and it is a replica
 why-master-without-slots = it answers, and it has no slots
@@ -71,7 +71,7 @@ fact-slot-adopted = { $who } has keys of slot { $slot }, which nobody owns, and 
 fact-slot-held-for-other = { $who } has keys of slot { $slot }, which { $owner } owns, and sets it to importing
 fact-role-seen = { $who } sees { $peer } as a { $role } now
 fact-became-replica = { $who } becomes a replica of { $master }: { $why }
-why-told = it was told to
+why-command = it was told to
 why-lost-its-slots = its slots went there
 why-master-lost-its-slots = its master's slots went there
 why-master-is-replica = its master is a replica itself
@@ -91,7 +91,7 @@ fact-election-started =
     }
 fact-voted = { $who } votes for { $candidate } in epoch { $epoch }
 fact-vote-denied = { $who } does not vote for { $candidate }: { $why }
-why-i-am-replica = { $who } is a replica
+why-voter-is-replica = { $who } is a replica
 why-no-slots = { $who } has no slots
 why-stale-epoch = it asked in epoch { $asked }, but the epoch is { $current } already
 why-already-voted = { $who } has voted in epoch { $epoch } already
@@ -135,7 +135,7 @@ fact-partial-resync = { $who } sends { $replica } the missing { $bytes } bytes o
 fact-full-resync = { $who } sends { $replica } the whole dataset: { $why }
 why-first-sync = it asks for the first time
 why-other-history = its data comes from another history
-why-beyond-my-history = it is ahead of this history
+why-offset-ahead = it is ahead of this history
 why-not-in-backlog = what it misses is no longer in the backlog
 fact-sync-delayed = { $who } waits { $seconds } s for more replicas before it sends the dataset
 fact-sync-done = { $who } starts replicating { $master } (offset { $offset })

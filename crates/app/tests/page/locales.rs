@@ -12,8 +12,18 @@ use std::path::Path;
 
 /// The message IDs that the code builds at run time: a prefix, and the enums whose variant names follow it.
 const GENERATED_IDS: &[(&str, &[&str])] = &[
-    ("fact-", &["Fact"]),
-    ("why-", &["ClearedWhy", "DownWhy", "ReplicaWhy", "Denial", "CannotWhy", "FullWhy"]),
+    ("fact-", &["ServerEvent"]),
+    (
+        "why-",
+        &[
+            "FailClearedReason",
+            "DownReason",
+            "ReplicaReason",
+            "Denial",
+            "NoFailoverReason",
+            "FullSyncReason",
+        ],
+    ),
     ("mode-", &["ManualMode"]),
     ("from-", &["DiskKind"]),
     ("role-", &["Role"]),

@@ -81,7 +81,7 @@ fn argument(
     }
 }
 
-/// `FailHeard` as `fail-heard`.
+/// `FailReceived` as `fail-received`.
 fn kebab_case(camel: &str) -> String {
     let mut out = String::with_capacity(camel.len() + 4);
     for (i, c) in camel.chars().enumerate() {

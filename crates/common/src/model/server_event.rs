@@ -52,7 +52,6 @@ pub enum ServerEvent {
     /// The node flagged a peer FAIL, because a majority of masters reported it.
     Fail { peer: NodeId, reports: u32, needed: u32 },
     /// The node flagged a peer FAIL on receiving a FAIL message.
-    #[serde(rename = "FailHeard")]
     FailReceived { peer: NodeId, from: NodeId },
     /// The node cleared a peer's FAIL flag.
     FailCleared { peer: NodeId, why: FailClearedReason },
@@ -187,7 +186,6 @@ pub enum DownReason {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ReplicaReason {
     /// It received `CLUSTER REPLICATE`.
-    #[serde(rename = "Told")]
     Command,
     /// Its shard lost its last slot: it was the master, or it received `CLUSTER SETSLOT`.
     LostItsSlots,
@@ -206,7 +204,6 @@ pub enum ReplicaReason {
 #[expect(missing_docs, reason = "fields are named for what they are")]
 pub enum Denial {
     /// The voter is a replica.
-    #[serde(rename = "IAmReplica")]
     VoterIsReplica,
     /// The voter owns no slots.
     NoSlots,
@@ -262,7 +259,6 @@ pub enum FullSyncReason {
     /// The master does not know the replica's replication ID.
     OtherHistory,
     /// The replica's offset is ahead of the master's for that replication ID.
-    #[serde(rename = "BeyondMyHistory")]
     OffsetAhead,
     /// The backlog does not contain the requested offset.
     NotInBacklog,

@@ -69,7 +69,7 @@ fn collect(field: &str, value: &serde_json::Value, ids: &mut Vec<String>) {
     }
 }
 
-/// `FailHeard` as `fail-heard`.
+/// `FailReceived` as `fail-received`.
 fn kebab(camel: &str) -> String {
     let dashed = |c: char| {
         let dash = c.is_ascii_uppercase().then_some('-');

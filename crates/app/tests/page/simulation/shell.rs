@@ -402,7 +402,7 @@ fn a_named_volume_outlives_down_unless_it_is_told_otherwise() {
     run("docker compose up -d");
     assert_eq!(run("docker compose exec one redis-cli get a").0, ["\"1\""]);
     let (_, lines) = run("docker compose down -v");
-    assert!(lines.iter().any(|line| line.starts_with(" ✔ Volume slotlab_keyspace")), "{lines:?}");
+    assert!(lines.iter().any(|line| line.starts_with(" ✔ Volume slotlab_data")), "{lines:?}");
     run("docker compose up -d");
     assert_eq!(run("docker compose exec one redis-cli get a").0, ["(nil)"]);
 }
