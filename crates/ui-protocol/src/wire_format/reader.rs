@@ -231,10 +231,10 @@ mod tests {
 
     #[test]
     fn every_shape_of_data_reads_back() {
-        let map = [("키".into(), Ok(true)), (String::new(), Err(300))].into();
+        let map = [("é".into(), Ok(true)), (String::new(), Err(300))].into();
         let shapes = vec![
             Shape::Newtype(Some(Box::new(Shape::Unit))),
-            Shape::Tuple(i64::MIN, 0.5, '키', [1, 999], ()),
+            Shape::Tuple(i64::MIN, 0.5, 'é', [1, 999], ()),
             Shape::Struct { map, address: ([10, 0, 0, 1], 7001).into() },
             Shape::Newtype(None),
         ];

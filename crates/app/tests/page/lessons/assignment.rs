@@ -458,6 +458,6 @@ fn a_read_that_breaks_a_rule_is_the_mistake_and_not_a_write_next_to_it() {
         }
         let hand = Submission::read(&ada.hand_in().code).expect("it is valid").hand_ins.remove(0);
         let grade = grade_for(&built_in("crossslot"), hand).expect("graded");
-        assert_eq!(format!("{:?}", grade.tasks[0].mistake), r#"Some(Broke("mget a b", 0))"#);
+        assert_eq!(format!("{:?}", grade.tasks[0].mistake), r#"Some(BrokenRule("mget a b", 0))"#);
     }
 }
