@@ -59,7 +59,7 @@ test('a tab that has every file keeps its version, and can still read a workbook
   await deploy(server, page);
   await say(page, RARE_COMMAND, '"4711"');
   await teacherTab(page, 'grade');
-  await page.locator('.collect input[type=file]').setInputFiles(fileURLToPath(new URL('../page/rosters/korean.xlsx', import.meta.url)));
+  await page.locator('.collect input[type=file]').setInputFiles(fileURLToPath(new URL('../../crates/app/tests/page/rosters/korean.xlsx', import.meta.url)));
   await page.locator('#roster-title').click();
   await expect(page.getByRole('table', { name: 'Preview' })).toContainText('Four, Delta');
   await expectVersion(page, underTest);

@@ -13,7 +13,7 @@ import { expectRoom } from './room.mjs';
 
 const expect = strictExpect.configure({ timeout: patience });
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const roster = fileURLToPath(new URL('../page/rosters/moodle.csv', import.meta.url));
+const roster = fileURLToPath(new URL('../../crates/app/tests/page/rosters/moodle.csv', import.meta.url));
 
 /** @type {(key: string) => string} */
 const hashedPart = (key) => /^[^{]*\{([^}]+)\}/.exec(key)?.[1] ?? key;

@@ -17,11 +17,11 @@ for (const viewport of [desktop, phone]) {
     await page.setViewportSize(viewport);
     const collect = page.locator('.collect input[type=file]');
     const firstStudent = page.getByRole('table', { name: 'Preview' }).locator('tbody tr').first();
-    await collect.setInputFiles(file('page/rosters/korean.xlsx'));
+    await collect.setInputFiles(file('../crates/app/tests/page/rosters/korean.xlsx'));
     await page.locator('#roster-title').click();
     await expect(firstStudent).toHaveText('가나다20260003');
 
-    const ambiguous = readFileSync(file('page/rosters/moodle.csv'), 'utf8').replace('Department', 'Student ID');
+    const ambiguous = readFileSync(file('../crates/app/tests/page/rosters/moodle.csv'), 'utf8').replace('Department', 'Student ID');
     await page.getByLabel('Choose a roster file').setInputFiles({ name: 'class.csv', mimeType: 'text/csv', buffer: Buffer.from(ambiguous) });
     await expect(page.locator('#roster-status')).toContainText('“ID number” (column 3), “Student ID” (column 5)');
     const save = page.getByRole('button', { name: 'Save file for upload' });
@@ -59,7 +59,7 @@ test('the reader of uploads is loaded only when a file is chosen, and a failed d
   const preview = page.getByRole('table', { name: 'Preview' });
   expect(requested).toEqual([]);
 
-  const choose = () => page.getByLabel('Choose a roster file').setInputFiles(file('page/rosters/korean.xlsx'));
+  const choose = () => page.getByLabel('Choose a roster file').setInputFiles(file('../crates/app/tests/page/rosters/korean.xlsx'));
   // The page repeats a failed download once by itself.
   await page.route(/upload_reader_bg/, (route) => route.abort('aborted'), { times: 2 });
   await choose();

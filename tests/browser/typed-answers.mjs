@@ -8,7 +8,7 @@ import { patience, screenshot, test } from './harness.mjs';
 import { button } from './learner.mjs';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const file = readFileSync(new URL('../page/samples/individual.md', import.meta.url));
+const file = readFileSync(new URL('../../crates/app/tests/page/samples/individual.md', import.meta.url));
 const path = `#exercise=1.${deflateSync(file).toString('base64url')}`;
 
 test('typed and chosen answers are checked, survive a reload and are graded', async ({ open }) => {
