@@ -85,6 +85,20 @@ impl Grader {
         let by_receipt: BTreeMap<_, usize> = rows
             .flat_map(|(row, all)| all.iter().map(move |it| (key(&new.book.receipts[it.0]), row)))
             .gather();
+        // A roster that lacks a sender's account can give their work to a classmate, by the name in it.
+        let is_absorbed = |row: usize, new_row: usize| {
+            let receipts =
+                |row: usize| owners.receipts[row].iter().map(|it| &self.book.receipts[it.0]);
+            let is_unlisted = |it: &Receipt| {
+                it.submitter.account.is_some()
+                    && new_owners.directory.by_account(&it.submitter).is_none()
+            };
+            let others = (0..owners.receipts.len()).filter(|other| *other != row);
+            self.book.choices == new.book.choices
+                && receipts(row).any(is_unlisted)
+                && student_key(&new_owners.label(new_row)) != student_key(&owners.label(row))
+                && others.flat_map(receipts).any(|it| by_receipt.get(&key(it)) == Some(&new_row))
+        };
         let find_row = |row: usize| {
             // The table also finds another student's row by the name in a hand-in that was copied.
             let has_name =
@@ -96,7 +110,7 @@ impl Grader {
                 Some(identity) => {
                     new_owners.directory.locate(identity).or_else(by_name).or(by_work)
                 }
-                None => by_work.or_else(by_name),
+                None => by_work.filter(|it| !is_absorbed(row, *it)).or_else(by_name),
             }
         };
         (0..old_table.students.len()).map(find_row).collect()

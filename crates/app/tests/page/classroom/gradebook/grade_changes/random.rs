@@ -337,3 +337,13 @@ fn no_sequence_of_actions_and_reloads_lowers_a_grade_unconfirmed() {
     }
     assert!(seeds != SEEDS || 10 <= confirmed, "only {confirmed} grades were lowered");
 }
+
+#[test]
+fn a_roster_that_gives_the_grade_of_a_sender_to_a_classmate_must_be_confirmed() {
+    use Step::*;
+    // Cy sends Ada's work, the teacher counts it for both, and the roster has only Ada and Bob.
+    assert_eq!(
+        play(&[HandIn(0), Wait(false), Copy(7910), Answer(7706), Roster(1), Wait(true)]),
+        Ok(2)
+    );
+}
