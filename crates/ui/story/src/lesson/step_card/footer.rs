@@ -18,10 +18,10 @@ pub(super) fn view(props: &StepCardProps, dispatch: &Callback<Message>) -> Html 
     let label = back.map_or_else(|| word(*lang, "lesson-previous"), |it| it.label.clone());
     let is_one_row = controls.iter().any(|it| it.pins_task);
     let next_skips_task = controls.iter().any(|it| it.next_skips_task);
-    let button = |button: &Button, id: Option<&'static str>, part: &'static str| {
+    let button = |button: &Button, id: Option<&'static str>, class: &'static str| {
         let short_text = short_label(props, button, next_skips_task).filter(|_| is_one_row);
         html! {
-            <button {id} {part} aria-label={short_text.as_ref().map(|_| button.label.clone())} aria-disabled={button.message.is_none().then_some("true")}
+            <button {id} {class} aria-label={short_text.as_ref().map(|_| button.label.clone())} aria-disabled={button.message.is_none().then_some("true")}
                 onclick={press(Some(button), dispatch)}><span>{ short_text.as_ref().unwrap_or(&button.label) }</span></button>
         }
     };
