@@ -20,7 +20,7 @@ const MAX_FILE_BYTES: usize = 400_000;
 pub enum Handout {
     /// A built-in lesson, by its name.
     BuiltIn(String),
-    /// The text of a file. [`parse_exercise`](super::parse_exercise) parses it, or reports why its link cannot be
+    /// The text of a file. [`parse_exercise`] parses it, or reports why its link cannot be
     /// opened.
     File(String),
 }

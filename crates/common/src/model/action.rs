@@ -161,7 +161,7 @@ pub enum Action {
         change: ClockChange,
     },
     /// Creates and starts an empty server, without joining it to the cluster. See
-    /// [`Spec::add_server_like`](crate::model::Spec::add_beside).
+    /// [`Spec::add_server_like`](crate::model::Spec::add_server_like).
     AddServer {
         /// The server whose configuration is copied.
         template: ContainerIx,

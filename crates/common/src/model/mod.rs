@@ -9,7 +9,7 @@
 //! | [`Profile`] | The Redis or Valkey version that a server runs |
 //! | [`Spec`] | Containers and networks; a [`ContainerIx`] identifies one container |
 //! | [`Action`](action::Action) | A fault to inject, or something that a client does |
-//! | [`Fact`] | An event on one node, such as a vote or a promotion |
+//! | [`ServerEvent`] | An event on one node, such as a vote or a promotion |
 //! | [`Topology`] | A parsed `CLUSTER NODES` reply |
 //! | [`Message`] | A cluster bus message |
 

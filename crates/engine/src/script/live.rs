@@ -13,7 +13,7 @@ use crate::sim::{Action, World};
 pub enum ScriptRequest {
     /// Apply these actions in order.
     Apply(Vec<Action>),
-    /// Advance time until [`WaitForPacket::action_if_in_flight`] returns an action, then apply it.
+    /// Advance time until [`PacketWait::action_if_in_flight`] returns an action, then apply it.
     WaitForPacket(PacketWait),
     /// Show this output. The directive only inspects the world.
     Output(String),

@@ -201,7 +201,7 @@ impl fmt::Debug for Entry {
 }
 
 impl Entry {
-    /// The earlier entry that triggered this one, if any. [`why`](super::why()) also finds the
+    /// The earlier entry that triggered this one, if any. [`find_cause`](super::find_cause) also finds the
     /// causes of failover steps that a timer triggered.
     pub fn caused_by(&self) -> Option<EntryId> {
         self.cause?.caused_by()
@@ -213,7 +213,7 @@ impl Entry {
             _ => None,
         }
     }
-    /// The process's [exit code](Life::exit_code), if the entry ends a container's process.
+    /// The process's [exit code](ContainerEvent::exit_code), if the entry ends a container's process.
     pub fn exit_code(&self) -> Option<i32> {
         match self.kind {
             EntryKind::Container(life) => life.exit_code(),
