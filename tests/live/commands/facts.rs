@@ -1,4 +1,4 @@
-//! Reads a real server's command metadata, in the format of `crates/engine/src/node/commands/metadata.txt`.
+//! Reads a real server's command metadata, in the format of `crates/engine/src/node/commands/facts.txt`.
 
 use super::real::Real;
 use super::value::Value;

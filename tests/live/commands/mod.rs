@@ -68,7 +68,7 @@ fn start_real(need: Need) -> Option<Real> {
 
 #[test]
 fn the_facts_about_commands_are_those_of_a_real_server() {
-    const FILE: &str = "crates/engine/src/node/commands/metadata.txt";
+    const FILE: &str = "crates/engine/src/node/commands/facts.txt";
     let Some(mut theirs) = start_real(Need::Redis70) else { return };
     let recorded = facts::recorded(&mut theirs);
     if std::env::var_os("REWRITE").is_some() {
