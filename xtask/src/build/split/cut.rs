@@ -186,18 +186,18 @@ mod tests {
     use super::super::plan::CallGraph;
     use super::*;
 
-    /// The export `run` calls a second function, and that a third. They are emitted in this order, the largest first.
+    /// The export `run` calls two functions, and one of those the other. They are emitted with the largest first.
     fn program() -> Vec<u8> {
         let mut module = Module::default();
-        let mut callee = None;
+        let mut smaller = Vec::new();
         for size in [1000, 2000, 3000] {
             let mut function = FunctionBuilder::new(&mut module.types, &[], &[]);
             (0..size).for_each(|number| _ = function.func_body().i32_const(number).drop());
-            callee.into_iter().for_each(|id| _ = function.func_body().call(id));
+            smaller.iter().for_each(|id| _ = function.func_body().call(*id));
             function.name(format!("slotlab::of_{size}"));
-            callee = Some(function.finish(Vec::new(), &mut module.funcs));
+            smaller.push(function.finish(Vec::new(), &mut module.funcs));
         }
-        module.exports.add("run", callee.unwrap());
+        module.exports.add("run", smaller[2]);
         module.emit_wasm()
     }
 
