@@ -91,7 +91,7 @@ pub(super) fn zip(input: &[u8]) {
 }
 
 fn read(mut files: Files, name: &str, input: &[u8]) -> Option<Spec> {
-    files.insert_bytes(name, input);
+    files.insert(name, String::from_utf8_lossy(input));
     compose::read(&files).spec
 }
 

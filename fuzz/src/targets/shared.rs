@@ -6,7 +6,7 @@ use slotlab_app::Session;
 use slotlab_app::api::{ApiRequest, ArticleConnection};
 use slotlab_app::effects::BrowserState;
 use slotlab_app::formats::hand_in::HAND_IN;
-use slotlab_app::formats::{self as teach, HandIn};
+use slotlab_app::formats::{HandIn, Lesson};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::World;
 use slotlab_engine::timeline::Recording;
@@ -53,7 +53,7 @@ pub(super) fn page(input: &[u8]) {
 }
 
 pub(super) fn lesson(input: &[u8]) {
-    _ = teach::Lesson::parse("lesson", &String::from_utf8_lossy(input));
+    _ = Lesson::parse("lesson", &String::from_utf8_lossy(input));
 }
 
 /// Parses the JSON of a hand-in. Packing it is slow, so that is done only if it deserializes.

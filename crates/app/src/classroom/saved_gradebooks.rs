@@ -38,7 +38,7 @@ impl ClassroomHandler<'_> {
             }
             GradebookMessage::Rename(title) => book.title = title,
             GradebookMessage::Roster(roster) => {
-                self.classroom.grader.set_roster(roster);
+                self.classroom.grader.edit_roster(roster);
                 return self.save_roster();
             }
             GradebookMessage::RosterTable(msg) => return self.on_roster(msg),

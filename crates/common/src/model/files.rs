@@ -58,10 +58,6 @@ impl Files {
             self.0.insert(path, text.into());
         }
     }
-    /// Adds or replaces a file from bytes. Invalid UTF-8 becomes U+FFFD.
-    pub fn insert_bytes(&mut self, path: &str, bytes: &[u8]) {
-        self.insert(path, String::from_utf8_lossy(bytes));
-    }
     /// Removes a file and returns its text.
     pub fn remove(&mut self, path: &str) -> Option<String> {
         self.0.remove(&normalize_path(path)?)

@@ -113,7 +113,7 @@ fn add_folder(files: &mut Files, path: &Path, under: &str) {
             let text = String::from_utf16le(utf16).expect("a text");
             files.insert(&name, mark_encoding(&name, Encoding::Utf16, text));
         } else if name != "expected.txt" {
-            files.insert_bytes(&name, &fs::read(entry.path()).expect("a file"));
+            files.insert(&name, String::from_utf8_lossy(&fs::read(entry.path()).expect("a file")));
         }
     }
 }
@@ -234,7 +234,7 @@ fn mutilated_files_are_read_without_a_panic() {
             for _ in 0..rng.below(8) {
                 mutilate(&mut bytes, &mut rng);
             }
-            files.insert_bytes(path, &bytes);
+            files.insert(path, String::from_utf8_lossy(&bytes));
         }
         let reading = compose::read(&files);
         assert!(

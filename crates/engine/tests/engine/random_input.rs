@@ -138,7 +138,10 @@ fn real() -> Vec<Files> {
             if entry.path().is_dir() {
                 read(&entry.path(), &format!("{name}/"), files)
             } else {
-                files.insert_bytes(&name, &fs::read(entry.path()).expect("a file"))
+                files.insert(
+                    &name,
+                    String::from_utf8_lossy(&fs::read(entry.path()).expect("a file")),
+                )
             }
         }
     }

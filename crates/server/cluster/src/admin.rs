@@ -175,9 +175,4 @@ impl Cluster {
             self.free_inbound(peer, out);
         }
     }
-
-    /// SAVECONFIG.
-    pub fn save_config(&mut self) {
-        self.write_conf();
-    }
 }

@@ -67,7 +67,7 @@ impl Cluster {
             if rules.saves_own_ports {
                 cluster.configure(config);
             }
-            cluster.write_conf();
+            cluster.save_config();
         }
         let refused = out.effects.iter().any(|effect| matches!(effect, Effect::Exit { .. }));
         if config.cluster_enabled && !refused {
@@ -183,7 +183,7 @@ impl Cluster {
         cluster.last_vote_epoch = conf.last_vote_epoch;
         let epochs = cluster.peers().map(|(_, peer)| peer.config_epoch());
         cluster.current_epoch = epochs.fold(conf.current_epoch, Ord::max);
-        cluster.write_conf();
+        cluster.save_config();
         cluster
     }
 

@@ -43,8 +43,8 @@ impl File {
 }
 
 impl Cluster {
-    /// In Redis: `clusterSaveConfigOrDie`.
-    pub(super) fn write_conf(&mut self) {
+    /// Writes `nodes.conf`. In Redis: `clusterSaveConfigOrDie`.
+    pub fn save_config(&mut self) {
         self.todo.save = false;
         let ports_known = self.last_header().map_or_else(|| self.me().port(), |it| it.port) != 0;
         let (file, roster) = (&mut self.file, &self.roster);

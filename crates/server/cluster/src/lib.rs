@@ -247,7 +247,7 @@ impl Cluster {
             self.update_state(cx);
         }
         if todo.save {
-            self.write_conf();
+            self.save_config();
             cx.out.disk_syncs += u32::from(todo.sync || self.rules.replaces_nodes_conf);
         }
         if todo.broadcast {

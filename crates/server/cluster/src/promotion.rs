@@ -29,7 +29,7 @@ impl Cluster {
         let (epoch, slots) = (self.me().config_epoch(), u32::from(slots.len()));
         cx.out.record_event(ServerEvent::Promoted { epoch, slots });
         self.update_state(cx);
-        self.write_conf();
+        self.save_config();
         cx.out.disk_syncs += 1;
         self.broadcast_pong(cx);
         self.manual.reset();

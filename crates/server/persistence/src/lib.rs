@@ -123,10 +123,6 @@ impl Persistence {
         self.changes
     }
     /// Stores a snapshot received from the master as this node's `dump.rdb`.
-    pub fn store_received_rdb(&mut self, snapshot: &Snapshot) {
-        self.replace_rdb(SavedSnapshot::new(snapshot.clone()));
-    }
-    /// Like [`Persistence::store_received_rdb`], for a file of any version.
     pub fn replace_rdb(&mut self, file: SavedSnapshot) {
         self.rdb = Some(file);
     }

@@ -48,17 +48,12 @@ pub fn text(lang: Lang, id: &str, args: &[(&str, Arg)]) -> Rich {
         Arg::Count(count) => Arg::Count(*count),
     };
     let hidden: Vec<(&str, Arg)> = args.iter().map(|(name, arg)| (*name, hide(arg))).collect();
-    Rich::read(&i18n::text(lang, id, &hidden))
+    Rich::from_markup(&i18n::text(lang, id, &hidden))
 }
 
 impl Rich {
-    /// Parses a sentence of a lesson, which has the same markup as a locale file.
-    pub fn from_markup(text: &str) -> Rich {
-        Rich::read(text)
-    }
-
-    /// Parses a sentence with markup. A link to an unknown term stays plain text.
-    fn read(marked: &str) -> Rich {
+    /// Parses a sentence of a locale file or a lesson. A link to an unknown term stays plain text.
+    pub fn from_markup(marked: &str) -> Rich {
         let mut rich = Rich::default();
         let mut rest = marked;
         while let Some(at) = rest.find(['[', '`']) {
@@ -179,7 +174,7 @@ mod tests {
 
     #[test]
     fn a_marked_word_is_a_term_and_the_rest_is_plain() {
-        let rich = Rich::read("Each has a [copy](replica): type `get score` [or not].");
+        let rich = Rich::from_markup("Each has a [copy](replica): type `get score` [or not].");
         let copy = RichPiece::Term { id: "replica", text: "copy".into() };
         let typed = RichPiece::Code("get score".into());
         assert_eq!(

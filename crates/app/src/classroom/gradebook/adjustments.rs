@@ -135,10 +135,10 @@ mod tests {
     #[test]
     fn a_comment_stays_with_its_namesake_when_a_student_is_added() {
         let mut grader = Grader::default();
-        grader.set_roster("Name,Group\nMin Kim,A\nMin Kim,B".into());
+        grader.edit_roster("Name,Group\nMin Kim,A\nMin Kim,B".into());
         let second = grader.table().students[1].key.clone();
         grader.adjust(&second, AdjustedValue::Comment("Good".into()), 1);
-        grader.set_roster("Name,Group\nAda,A\nMin Kim,A\nMin Kim,B".into());
+        grader.edit_roster("Name,Group\nAda,A\nMin Kim,A\nMin Kim,B".into());
         assert_eq!(grader.table().students[2].comment, "Good");
     }
 
@@ -149,7 +149,7 @@ mod tests {
         let score = |percent| AdjustedValue::Score { exercise: lesson.digest.clone(), percent };
         let mut grader = Grader::default();
         grader.restrict_to(lesson.clone());
-        grader.set_roster("Ada\nBob".into());
+        grader.edit_roster("Ada\nBob".into());
         assert!(
             !grader.adjust("Eve", score(Some(1)), 1) && !grader.adjust("Ada", score(Some(101)), 1)
         );
@@ -162,7 +162,7 @@ mod tests {
         grader.adjust("Bob", AdjustedValue::Comment("See me".into()), 9);
         grader.book.merge(&other_tab);
         grader.book.merge(&earlier);
-        grader.set_roster("ID,Name\n1002,Bob\n1001,Ada".into());
+        grader.edit_roster("ID,Name\n1002,Bob\n1001,Ada".into());
         let table = grader.table();
         let rows: Vec<_> = table.students.iter().map(|it| (it.total, &*it.comment)).collect();
         assert_eq!(rows, [(Some(0), "See me"), (Some(70), "")]);

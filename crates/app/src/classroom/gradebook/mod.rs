@@ -96,10 +96,6 @@ impl Grader {
         }
         self.catalog.insert(exercise);
     }
-    /// Sets the expected students: a table with a header, or one name a line.
-    pub(crate) fn set_roster(&mut self, roster: String) {
-        self.edit_roster(roster);
-    }
     /// Whether any hand-in was added, readable or not.
     pub fn has_hand_ins(&self) -> bool {
         let is_hand_in = |(_, error): &(String, InputError)| matches!(error, InputError::HandIn(_));

@@ -45,10 +45,6 @@ pub(crate) fn progress(lessons: &Lessons) -> Vec<(usize, usize)> {
     (0..count).map(step_counts).collect()
 }
 
-pub(crate) fn button(label: String, msg: Message) -> Button {
-    Button::new(label, msg)
-}
-
 pub(crate) fn numbered(lang: Lang, id: &str, index: usize, total: usize) -> String {
     text(lang, id, &[("nth", Arg::from(index.saturating_add(1))), ("of", total.into())])
 }
@@ -58,7 +54,7 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     let (lang, saved) = (session.page.lang, &session.lessons.progress);
     let translate = |id: &str| word(lang, id);
     if let Some((id, lesson)) = saved.interrupted_lesson() {
-        let open = button(
+        let open = Button::new(
             translate("course-continue-lesson"),
             CourseMessage::Lesson(id.into(), None).into(),
         );
@@ -66,7 +62,7 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
         return CourseLink::new(translate("course-welcome-back"), open, step);
     }
     let Some(at) = saved.course_position().filter(|at| at.chapter < progress.len()) else {
-        let start = button(translate("course-offer"), CourseMessage::Continue.into());
+        let start = Button::new(translate("course-offer"), CourseMessage::Continue.into());
         return CourseLink::new(
             translate("course-offer-for"),
             start,
@@ -74,7 +70,7 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
         );
     };
     if progress.iter().all(|(done, total)| done == total) {
-        let open = button(translate("course-explore"), CourseMessage::Ending.into());
+        let open = Button::new(translate("course-explore"), CourseMessage::Ending.into());
         return CourseLink::new(
             translate("course-complete"),
             open,
@@ -85,7 +81,7 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     let step = numbered(lang, "course-step", at.step, progress[at.chapter].1);
     CourseLink::new(
         translate("course-welcome-back"),
-        button(label, CourseMessage::Continue.into()),
+        Button::new(label, CourseMessage::Continue.into()),
         step,
     )
 }
@@ -107,7 +103,7 @@ fn header(session: &Session, at: CourseStep, progress: &[(usize, usize)]) -> Cou
     let id = if session.page.is_narrow() { "course-chapter-short" } else { "course-chapter" };
     let title = session.lessons.course.chapters[at.chapter].title.clone();
     let prefix = numbered(session.page.lang, id, at.chapter, progress.len());
-    CourseLink::new(prefix, button(title, msg), detail)
+    CourseLink::new(prefix, Button::new(title, msg), detail)
 }
 
 pub(crate) fn time_left(session: &Session, progress: &[(usize, usize)]) -> String {

@@ -145,19 +145,6 @@ impl AutoSpeed {
     pub(crate) fn is_idle_for(&self, idle_us: u64) -> bool {
         self.segment.is_none() && self.step_since + self.min_duration() + idle_us <= self.clock
     }
-    /// The elapsed and the total time of the step on the screen, in wall microseconds. `None` if it stays until
-    /// something happens.
-    pub fn step_progress(&self) -> Option<(u64, u64)> {
-        self.step?;
-        let segment = self.segment?;
-        let NextStep::At(next) = segment.next else { return None };
-        let rest =
-            if segment.to < next { idle_wall_time(next.micros_since(segment.to)) } else { 0 };
-        let whole = (segment.started_at + segment.duration + rest)
-            .saturating_sub(self.step_since)
-            .max(self.min_duration());
-        Some(((self.clock - self.step_since).min(whole), whole))
-    }
     /// The wall microseconds per virtual microsecond, while packets are shown in slow motion.
     pub fn slowdown(&self) -> Option<u64> {
         let segment = self.segment.filter(|segment| {

@@ -99,7 +99,8 @@ fn read(path: &Path, under: &str, files: &mut Files) {
         match entry.path().is_dir() {
             true => read(&entry.path(), &format!("{name}/"), files),
             false if name == "play.txt" => {}
-            false => files.insert_bytes(&name, &fs::read(entry.path()).expect("a file")),
+            false => files
+                .insert(&name, String::from_utf8_lossy(&fs::read(entry.path()).expect("a file"))),
         }
     }
 }

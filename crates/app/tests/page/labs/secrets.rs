@@ -187,7 +187,7 @@ fn read_folder(root: &Path, folder: &Path, files: &mut Files) {
             read_folder(root, &entry, files);
         } else {
             let path = entry.strip_prefix(root).expect("inside").to_string_lossy();
-            files.insert_bytes(&path, &fs::read(&entry).expect("a file"));
+            files.insert(&path, String::from_utf8_lossy(&fs::read(&entry).expect("a file")));
         }
     }
 }

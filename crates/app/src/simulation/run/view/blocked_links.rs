@@ -1,7 +1,6 @@
 //! Determines which servers cannot reach each other under the network rules. `stage::view::network_rules` draws them.
 
 use super::server_state::{Members, ProcessState};
-use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Place, Rule, RuleEffect};
@@ -22,10 +21,6 @@ impl BlockedLinks {
     /// Combines a list of rules with a list of servers.
     pub fn new(rules: Vec<Rule>, servers: Vec<ContainerIx>) -> BlockedLinks {
         BlockedLinks { rules, servers }
-    }
-    /// The latest partition line, which the user can heal, if there is one.
-    pub fn latest_partition(&self) -> Option<NetworkPartition> {
-        NetworkPartition::latest(self.rules.iter())
     }
     /// Whether a rule lets nothing through somewhere.
     pub(crate) fn stops_traffic(&self) -> bool {

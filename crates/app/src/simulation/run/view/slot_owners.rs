@@ -1,7 +1,7 @@
 //! Computes the slot ranges of the ring with their owners, the slots being migrated, and the shard of each server.
 
 use super::server_state::Members;
-use crate as app;
+use crate::simulation::run::Run;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::node::Node;
 use slotlab_engine::sim::availability::{SlotAvailability, SlotStatus};
@@ -56,10 +56,7 @@ pub struct MigratingRange {
 }
 
 /// All slots that are being migrated, with adjacent slots merged into ranges.
-pub(crate) fn migrating_ranges(
-    run: &app::simulation::run::Run,
-    members: &Members,
-) -> Vec<MigratingRange> {
+pub(crate) fn migrating_ranges(run: &Run, members: &Members) -> Vec<MigratingRange> {
     let mut ranges: Vec<MigratingRange> = Vec::new();
     for (from, member) in members.0.iter().enumerate() {
         let Some(cluster) = run.world().node(member.ix).map(Node::cluster) else { continue };
@@ -89,7 +86,7 @@ pub(crate) fn migrating_ranges(
 
 /// Each member's shard number. It is stable once a cluster has formed, and follows the current owners before that.
 pub(crate) fn shard_numbers(
-    run: &app::simulation::run::Run,
+    run: &Run,
     members: &Members,
     availability: &SlotAvailability,
 ) -> Vec<Option<usize>> {
