@@ -143,12 +143,12 @@ impl Session {
     }
 
     #[inline(never)]
-    fn open_saved_frame(&mut self, SavedFrame { is_scripted, run_ref: spot, lab, .. }: SavedFrame) {
+    fn open_saved_frame(&mut self, SavedFrame { is_scripted, run_ref, lab, .. }: SavedFrame) {
         discard_initial_lab(self);
         self.lessons.active = None;
         super::figure::sync_saved_lab(self);
-        self.labs.put(spot.lab, Some(lab));
-        self.go_to(spot);
+        self.labs.put(run_ref.lab, Some(lab));
+        self.go_to(run_ref);
         // Requests wait until it is open.
         let panels = self.embed.article.iter().flat_map(|it| it.panels.clone()).collect();
         self.embed.pending_article = Some(Article { panels, ..Article::default() });

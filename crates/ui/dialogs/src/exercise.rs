@@ -108,7 +108,7 @@ pub fn HandInDialog(HandInDialogProps { hand_in: hand, scorm, lang }: &HandInDia
         let text = text.to_owned();
         dispatch.reform(move |_: MouseEvent| Message::Share(ShareMessage::Copy(text.clone())))
     };
-    let says = copied.message("hand-in-copied").unwrap_or("hand-in-note");
+    let status = copied.message("hand-in-copied").unwrap_or("hand-in-note");
     let is_set = !hand.exercises.is_empty();
     let note = hosted_note(scorm);
     html! {
@@ -122,7 +122,7 @@ pub fn HandInDialog(HandInDialogProps { hand_in: hand, scorm, lang }: &HandInDia
                 <ul class="tasks">{ for hand.tasks.iter().map(|own| task(own, *lang, &dispatch)) }</ul>
             }
             { warnings(&hand.warnings) }
-            <p class="sec" role="status">{ say(says) }</p>
+            <p class="sec" role="status">{ say(status) }</p>
             <input class="field mono" readonly=true value={hand.link.clone()} aria-label={say("hand-in-link")} />
             <p class="row-of">
                 <button class="btn pri" ref={button} aria-describedby={is_set.then_some("hand-in-summary")} onclick={copy(&hand.link)}>{ say("share-copy") }</button>

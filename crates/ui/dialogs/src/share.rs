@@ -80,7 +80,7 @@ pub(crate) fn ShareLink(ShareLinkProps { share, button, label, lang }: &ShareLin
         })
     };
     let tell = dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::Transcript));
-    let says = match (told.message("export-copied"), *copied) {
+    let message = match (told.message("export-copied"), *copied) {
         (Some(id), _) => say(id),
         (None, None) => share.note.clone(),
         (None, Some(true)) => say("share-copied"),
@@ -92,9 +92,9 @@ pub(crate) fn ShareLink(ShareLinkProps { share, button, label, lang }: &ShareLin
                 <input class="field mono" ref={field} readonly=true value={link.clone()} aria-label={say(label)}
                     onfocus={Callback::from(select)} />
             }
-            <p class="sec" role="status">{ says }</p>
-            if let Some(says) = &share.link_warning {
-                <p class="sec">{ says }</p>
+            <p class="sec" role="status">{ message }</p>
+            if let Some(message) = &share.link_warning {
+                <p class="sec">{ message }</p>
             }
             <p class="row-of">
                 if share.link.is_some() {

@@ -79,9 +79,9 @@ fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
             .forget();
         })
     };
-    let dialog_entry = |dialog, title: &str, says: &str| {
+    let dialog_entry = |dialog, title: &str, description: &str| {
         html! {
-            <button class="lab" onclick={open(dialog)}><b>{ say(title) }</b><span>{ say(says) }</span></button>
+            <button class="lab" onclick={open(dialog)}><b>{ say(title) }</b><span>{ say(description) }</span></button>
         }
     };
     let take = {
@@ -203,8 +203,8 @@ fn SavedLabRow(SavedLabProps { lab, lang }: &SavedLabProps) -> Html {
         let naming = naming.clone();
         Callback::from(move |_: MouseEvent| naming.set(true))
     };
-    let earlier = lab.earlier_runs.iter().map(|(spot, says)| {
-        html! { <li><button class="lab" onclick={send_on_click(&dispatch, LabStoreMessage::OpenRun(*spot))}><span>{ says }</span></button></li> }
+    let earlier = lab.earlier_runs.iter().map(|(run_ref, description)| {
+        html! { <li><button class="lab" onclick={send_on_click(&dispatch, LabStoreMessage::OpenRun(*run_ref))}><span>{ description }</span></button></li> }
     });
     html! {
         <li>

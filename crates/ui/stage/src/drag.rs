@@ -239,13 +239,13 @@ pub(crate) struct DragLabelProps {
 
 /// The label that follows above the pointer during a drag.
 #[component]
-pub(crate) fn DragLabel(DragLabelProps { text: says, at, width }: &DragLabelProps) -> Html {
+pub(crate) fn DragLabel(DragLabelProps { text, at, width }: &DragLabelProps) -> Html {
     /// Half of the label's maximum width, in pixels.
     const HALF_WIDTH: f64 = 124.0;
     let element = use_node_ref();
     let x = at.x.min(width - HALF_WIDTH).max(HALF_WIDTH.min(width / 2.0));
     use_place(&element, (x, (at.y - LABEL_OFFSET).max(48.0)));
-    html! { <div class="carried" role="status" ref={element}>{ says }</div> }
+    html! { <div class="carried" role="status" ref={element}>{ text }</div> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -284,8 +284,8 @@ pub(crate) fn ReplicaHint(ReplicaProps { stage, drag, at }: &ReplicaProps) -> Ht
     let at = if held.is_dragged { *at } else { stage.ring.center };
     let over = stage.drop_target_at(at);
     let target = held.targets.iter().find(|(ix, _)| Some(*ix) == over);
-    let says = target.map_or(&held.hint, |(_, hint)| hint).clone();
-    html! { <DragLabel text={says} {at} width={stage.width} /> }
+    let text = target.map_or(&held.hint, |(_, hint)| hint).clone();
+    html! { <DragLabel {text} {at} width={stage.width} /> }
 }
 
 /// Properties of [`SlotCard`].

@@ -245,12 +245,17 @@ fn slots_moved_toast(
         ("to", name(*to).into()),
         ("keys", (*keys).into()),
     ];
-    let says = text(session.page.lang, "toast-arrived", &args);
+    let message = text(session.page.lang, "toast-arrived", &args);
     let is_last = matches!(session.undo.history.last(), Some(UserAction::MovedSlots { slots: own, .. }) if own == slots);
     if is_last && session.undo.history.can_extend() {
-        undo(session.page.lang, says)
+        undo(session.page.lang, message)
     } else {
-        Toast { text: says, button: String::new(), keys: "", msg: Message::Undo(UndoMessage::Undo) }
+        Toast {
+            text: message,
+            button: String::new(),
+            keys: "",
+            msg: Message::Undo(UndoMessage::Undo),
+        }
     }
 }
 

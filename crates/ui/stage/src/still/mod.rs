@@ -162,10 +162,10 @@ impl RenderedFrames {
 }
 
 /// The markup of the caption below the stage: the title and up to three lines of text.
-fn caption_markup(PictureFrame { title, description: says, .. }: &PictureFrame) -> String {
+fn caption_markup(PictureFrame { title, description, .. }: &PictureFrame) -> String {
     let mut out = line(title, STAGE_SIZE.1 + 28.0, "t16 b");
-    for (nth, says) in wrap_text(says).iter().take(3).enumerate() {
-        out += &line(says, STAGE_SIZE.1 + 52.0 + 20.0 * nth as f64, "t13 sec");
+    for (nth, text) in wrap_text(description).iter().take(3).enumerate() {
+        out += &line(text, STAGE_SIZE.1 + 52.0 + 20.0 * nth as f64, "t13 sec");
     }
     out
 }

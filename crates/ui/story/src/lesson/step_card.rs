@@ -181,9 +181,9 @@ fn follow_up(
     dispatch: &Callback<Message>,
 ) -> Option<Html> {
     class.before.iter().chain(&class.after).find_map(|piece| {
-        let BlockView::FollowUp { question, choices, feedback: says } = piece else { return None };
+        let BlockView::FollowUp { question, choices, feedback } = piece else { return None };
         let select = |index| LessonScreenMessage::SelectAnswer(index).into();
-        Some(match says {
+        Some(match feedback {
             Some(verdict) => question::explained(question, choices, verdict, *lang),
             None => question::open(question, choices, select, class.main_button.as_ref(), dispatch),
         })

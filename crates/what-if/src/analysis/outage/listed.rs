@@ -75,14 +75,14 @@ fn flags(world: &World, views: &[View], finding: &Finding) -> Vec<Evidence> {
 fn confirmed(
     spec: &Spec,
     views: &[View],
-    Evidence { node, statement: says }: &Evidence,
+    Evidence { node, statement }: &Evidence,
 ) -> Option<Evidence> {
-    let (own, mut says) = (listed_server(spec, *node), says.clone());
-    let node = match says {
+    let (own, mut statement) = (listed_server(spec, *node), statement.clone());
+    let node = match statement {
         Statement::ListsNoReplica(_) => views.first()?.0,
         Statement::Reports(_) => *node,
         Statement::SlotsAssigned(count) | Statement::ListsSlots(count) => {
-            says = Statement::ListsSlots(count);
+            statement = Statement::ListsSlots(count);
             let assigned = |view: &Topology| -> usize {
                 view.nodes.iter().map(|it| usize::from(it.slots.len())).sum()
             };
@@ -93,7 +93,7 @@ fn confirmed(
         }
         Statement::Migrating(_) | Statement::Importing(_) => own.has_view.then_some(*node)?,
         Statement::LinkDown | Statement::NeverSynced => {
-            says = match own.link? {
+            statement = match own.link? {
                 ListedLink::DownFor(_) => Statement::LinkDown,
                 ListedLink::NeverUp => Statement::NeverSynced,
                 ListedLink::AssumedDownFor(_) | ListedLink::Unexplained => return None,
@@ -107,5 +107,5 @@ fn confirmed(
         | Statement::StateFail
         | Statement::GoodReplicas(_) => return None,
     };
-    Some(Evidence { node, statement: says })
+    Some(Evidence { node, statement })
 }

@@ -121,11 +121,14 @@ mod tests {
 
     #[test]
     fn a_commands_description_appears_once_it_is_typed() {
-        let says = |line, redis| describe(Lang::En, line, redis);
-        assert_eq!(says("cluster", true), "Inspect and change this node's cluster configuration");
-        assert_eq!(says("CLUSTER keyslot score", true), "Show the slot that a key hashes to");
-        assert_eq!(says("clust", true), "");
+        let summary = |line, redis| describe(Lang::En, line, redis);
+        assert_eq!(
+            summary("cluster", true),
+            "Inspect and change this node's cluster configuration"
+        );
+        assert_eq!(summary("CLUSTER keyslot score", true), "Show the slot that a key hashes to");
+        assert_eq!(summary("clust", true), "");
         assert_eq!(describe(Lang::Ko, "get score", true), i18n::command_summary(Lang::Ko, "get"));
-        assert_eq!(says("docker", false), "");
+        assert_eq!(summary("docker", false), "");
     }
 }

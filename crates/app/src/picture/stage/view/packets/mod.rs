@@ -172,7 +172,10 @@ mod tests {
             String::new()
         }
         fn words(&self, packet: &VisiblePacket, _: bool) -> Option<[String; 2]> {
-            packet.glyph.caption_ids().map(|[says, more, _]| [says.to_owned(), more.to_owned()])
+            packet
+                .glyph
+                .caption_ids()
+                .map(|[caption, more, _]| [caption.to_owned(), more.to_owned()])
         }
     }
 
