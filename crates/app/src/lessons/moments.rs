@@ -70,9 +70,7 @@ fn typed_commands(
             (EntryKind::Output(output), EntrySource::Client(_)) if has_command => {
                 let Some((at, transcript)) = commands.last_mut() else { continue };
                 let text = String::from_utf8_lossy(&output.bytes);
-                // Skip blank lines and the prompt.
-                let is_reply_line = |line: &&str| !line.trim().is_empty() && !line.ends_with("> ");
-                for line in text.lines().filter(is_reply_line) {
+                for line in text.lines().filter(|line| !line.trim().is_empty()) {
                     // Use the time of the command's last output, when its effect is visible.
                     *at = entry.at;
                     match transcript.lines().count() {

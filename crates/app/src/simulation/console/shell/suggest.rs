@@ -10,8 +10,8 @@ use crate::simulation::console::terminal::{Foreground, announces_container_name,
 use crate::simulation::run::Run;
 use crate::simulation::run::forecast::FutureRole;
 use crate::simulation::run::log_index::until;
-use slotlab_client_tools::cli::args;
 use slotlab_client_tools::cli::io::OutputStream;
+use slotlab_client_tools::cli::{KnownError, args};
 use slotlab_client_tools::shell::pipelines;
 use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_common::primitives::quote::for_shell;
@@ -19,7 +19,9 @@ use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_engine::sim::client::UNKNOWN_HOST;
 use slotlab_engine::sim::history::{Operation, Outcome, Response};
-use slotlab_engine::sim::{Action, AwaitedInput, ClientId, ContainerState, EntryKind, Place};
+use slotlab_engine::sim::{
+    Action, AwaitedInput, ClientId, ContainerState, Entry, EntryKind, Place,
+};
 
 /// A suggestion for the empty prompt.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -249,6 +251,17 @@ fn last_typed(run: &Run) -> Option<(&str, bool)> {
             || matches!(last_response(sent), Some(Response::ConnectionFailed(_)))
     };
     Some((line, is_silent || first_command(run, &log[log_index]).is_some_and(is_unanswered)))
+}
+
+/// Whether the last line was redirected to a node that refused the connection.
+pub(crate) fn was_redirected_to_closed_port(run: &Run) -> bool {
+    let log = run.log();
+    let last = |indexes| until(indexes, log.len()).last().map(|&log_index| &log[log_index]);
+    let is_refusal = |shown: &Entry| matches!(&shown.kind, EntryKind::Output(it) if matches!(it.error, Some(KnownError::Refused(_))));
+    last(run.index().terminals()).is_some_and(is_refusal)
+        && last(run.index().typed())
+            .and_then(|typed| first_command(run, typed))
+            .is_some_and(Operation::was_redirected)
 }
 
 fn last_response(operation: &Operation) -> Option<&Response> {

@@ -125,10 +125,7 @@ fn queue_note(session: &Session, run: &Run) -> Option<ConsoleLine> {
 /// A note for a redirection to a dead node. A small window shows only "Connection refused", as if the live node had
 /// refused.
 fn redirect_note(session: &Session, run: &Run, lines: &[ConsoleLine]) -> Option<ConsoleLine> {
-    let [.., before, last] = lines else { return None };
-    if !before.text().starts_with("-> Redirected") || !last.text().ends_with("Connection refused") {
-        return None;
-    }
+    let last = lines.last().filter(|_| suggest::was_redirected_to_closed_port(run))?;
     let Suggestion::Fallback { silent, .. } = session.prompt_suggestion()? else { return None };
     let description =
         text(session.page.lang, "shell-sent-on", &[("node", run.name_of(silent).into())]);
