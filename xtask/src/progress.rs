@@ -1,8 +1,9 @@
 //! Prints progress to the terminal: steps with their durations, notes and errors.
 
 use std::fmt::Display;
-use std::io::IsTerminal;
 use std::time::{Duration, Instant};
+
+use anstream::eprintln;
 
 /// Prints the step's name, runs `work`, and prints the duration if it succeeded.
 pub(crate) fn step<T>(
@@ -36,9 +37,5 @@ fn seconds(time: Duration) -> String {
 }
 
 fn paint(code: &str, text: &str) -> String {
-    if std::io::stderr().is_terminal() {
-        format!("\x1b[{code}m{text}\x1b[0m")
-    } else {
-        text.to_owned()
-    }
+    format!("\x1b[{code}m{text}\x1b[0m")
 }

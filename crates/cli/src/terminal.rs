@@ -2,7 +2,7 @@
 
 use slotlab_what_if::analysis::output::wrap::wrap;
 use std::fmt::Display;
-use std::io::{IsTerminal, Write, stdout};
+use std::io::{Write, stdout};
 use std::sync::LazyLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -15,17 +15,11 @@ static PRINTED_LINES: AtomicUsize = AtomicUsize::new(0);
 pub(crate) fn columns() -> usize {
     static COLUMNS: LazyLock<usize> = LazyLock::new(|| {
         let variable = std::env::var("COLUMNS").ok().and_then(|it| it.parse().ok());
-        let known = terminal_columns().into_iter().chain(variable).filter(|it| 0 < *it);
+        let width = terminal_size::terminal_size_of(stdout()).map(|(width, _)| width.0.into());
+        let known = width.into_iter().chain(variable).filter(|it| 0 < *it);
         known.min().unwrap_or(DEFAULT_COLUMNS).max(MIN_COLUMNS)
     });
     *COLUMNS
-}
-
-/// Asks `stty` for the width. The standard library has no call for this, and `ioctl` needs unsafe code.
-fn terminal_columns() -> Option<usize> {
-    let terminal = Some(stdout()).filter(IsTerminal::is_terminal)?;
-    let size = std::process::Command::new("stty").arg("size").stdin(terminal).output().ok()?;
-    String::from_utf8_lossy(&size.stdout).split_whitespace().nth(1)?.parse().ok()
 }
 
 pub(crate) fn wrapped(text: &str) -> String {

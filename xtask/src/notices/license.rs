@@ -1,10 +1,9 @@
 //! The accepted licences: choosing one from an SPDX expression, and finding its text in a file.
 
-use std::iter::Peekable;
 use std::ops::Range;
-use std::str::SplitWhitespace;
 
 use anyhow::{Context, Result};
+use spdx::{Expression, Licensee, ParseMode};
 
 /// The permissive licences, most preferred first: SPDX identifier, first words and last words of the text.
 const ACCEPTED: [(&str, &str, &str); 6] = [
@@ -73,54 +72,17 @@ fn find(text: &str, phrase: &str) -> Option<Range<usize>> {
 ///
 /// Prefers those whose text is `packaged`, and then Apache-2.0, which is complete without a copyright line.
 pub(super) fn choose(expression: &str, packaged: &[&str]) -> Result<Vec<&'static str>> {
+    let mut accepted: Vec<&str> = ACCEPTED.iter().map(|it| it.0).collect();
+    accepted.sort_by_key(|id| (!packaged.contains(id), !packaged.contains(id) && *id != APACHE));
+    let licensees: Vec<Licensee> =
+        accepted.into_iter().map(Licensee::parse).collect::<Result<_, _>>()?;
     // Old manifests write `/` for OR.
-    let spaced = expression.replace('/', " OR ").replace('(', " ( ").replace(')', " ) ");
-    let mut tokens = spaced.split_whitespace().peekable();
-    let choices = any_of(&mut tokens).filter(|_| tokens.next().is_none());
-    let cost = |id: &&str| {
-        let is_missing = !packaged.contains(id);
-        (is_missing, is_missing && *id != APACHE, ACCEPTED.iter().position(|it| it.0 == *id))
-    };
-    let worst_first = |choice: &Vec<&str>| {
-        let mut costs: Vec<_> = choice.iter().map(cost).collect();
-        costs.sort_by(|a, b| b.cmp(a));
-        costs
-    };
-    choices.into_iter().flatten().min_by_key(worst_first).with_context(|| {
-        format!("{expression:?} is not a known permissive licence (see {})", file!())
-    })
-}
-
-type Tokens<'a> = Peekable<SplitWhitespace<'a>>;
-
-/// Each way to satisfy an expression with accepted licences. The parsers return `None` for a syntax error.
-type Choices = Vec<Vec<&'static str>>;
-
-fn any_of(tokens: &mut Tokens<'_>) -> Option<Choices> {
-    let mut choices = all_of(tokens)?;
-    while tokens.next_if_eq(&"OR").is_some() {
-        choices.extend(all_of(tokens)?);
-    }
-    Some(choices)
-}
-
-fn all_of(tokens: &mut Tokens<'_>) -> Option<Choices> {
-    let left = operand(tokens)?;
-    if tokens.next_if_eq(&"AND").is_none() {
-        return Some(left);
-    }
-    let right = all_of(tokens)?;
-    Some(left.iter().flat_map(|a| right.iter().map(move |b| [&a[..], b].concat())).collect())
-}
-
-fn operand(tokens: &mut Tokens<'_>) -> Option<Choices> {
-    let token = tokens.next()?;
-    if token == "(" {
-        return any_of(tokens).filter(|_| tokens.next() == Some(")"));
-    }
-    if tokens.next_if_eq(&"WITH").is_some() {
-        // An exception changes the terms, and none is accepted.
-        return tokens.next().map(|_| Vec::new());
-    }
-    Some(ACCEPTED.iter().filter(|it| it.0 == token).map(|it| vec![it.0]).collect())
+    let mode = ParseMode { allow_slash_as_or_operator: true, ..ParseMode::STRICT };
+    let chosen = Expression::parse_mode(expression, mode)
+        .ok()
+        .and_then(|it| it.minimized_requirements(&licensees).ok())
+        .with_context(|| {
+            format!("{expression:?} is not a known permissive licence (see {})", file!())
+        })?;
+    Ok(chosen.iter().filter_map(|it| Some(it.license.id()?.name)).collect())
 }
