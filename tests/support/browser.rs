@@ -3,8 +3,8 @@
 #![allow(dead_code, reason = "each test uses a part of it")]
 
 use slotlab_app::Session;
-use slotlab_app::effects::{BrowserState, Effect, HistoryUpdate};
-use slotlab_app::lessons::LessonsMessage;
+use slotlab_ui_protocol::effect::{BrowserState, Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};

@@ -1,6 +1,6 @@
 //! The queue of [`Effect`]s: requests to the browser, such as saving or moving the focus, represented as data.
 
-pub use slotlab_ui_protocol::effect::{BrowserState, Effect, HistoryUpdate};
+use slotlab_ui_protocol::effect::{BrowserState, Effect, HistoryUpdate};
 
 /// The effects that the browser has not taken yet, in order.
 #[derive(Debug, Default)]

@@ -2,7 +2,7 @@
 
 use crate::Session;
 use crate::controls::nodes;
-use crate::picture::stage::view::drawing::{self, Stage};
+use crate::picture::stage::view::drawing::{self};
 use crate::picture::stage::view::node_text::{LabelSource, NodeDetails};
 use crate::picture::stage::view::scene::Scene;
 use crate::picture::stage::view::{node_labels, ring, slot_labels};
@@ -16,6 +16,7 @@ use slotlab_client_tools::client::CachedRange;
 use slotlab_engine::sim::Place;
 use slotlab_ui_protocol::view::card::Card;
 use slotlab_ui_protocol::view::nodes_panel::MigrationView;
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// Tries the remedies of the card "Why is it down?" to the end, as `Backend` does over several frames.
 pub fn try_remedies(session: &mut Session) {

@@ -1,6 +1,6 @@
 //! Truncates text to fit a width in pixels.
 
-pub use slotlab_ui_protocol::view::width::{Typeface, width};
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// `text`, or its beginning and an ellipsis, so that it is no wider than `max_width`.
 pub fn fit(text: &str, typeface: Typeface, max_width: f64) -> String {

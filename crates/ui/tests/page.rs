@@ -3,8 +3,6 @@
 use futures::executor::block_on;
 use slotlab_app::Session;
 use slotlab_app::backend::{Backend, HostMetrics};
-use slotlab_app::controls::view::inspector::TabView;
-use slotlab_app::effects::BrowserState;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::labs::view::sidebar;
 use slotlab_app::view::{self, View};
@@ -16,11 +14,13 @@ use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_kit::view_parts::Parts;
 use slotlab_ui_panels::files_panel::{FilesPanel, FilesPanelProps};
 use slotlab_ui_protocol::Hello;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, OperationMessage, PageMessage, SelectionMessage,
 };
 use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::console::ConsoleLine;
+use slotlab_ui_protocol::view::inspector::TabView;
 
 /// The first page a learner sees, as the server would send it.
 fn html(hello: Hello) -> String {

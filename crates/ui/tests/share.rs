@@ -1,7 +1,6 @@
 //! Tests sharing a run and opening a shared one, through the view and its HTML, without a browser.
 
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::view::{self, View, keymap};
 use slotlab_common::i18n::Lang;
@@ -9,6 +8,7 @@ use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::{Millis, Rng, Seed, Time};
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::{Recording, Timeline};
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use std::net::{Ipv4Addr, SocketAddrV4};

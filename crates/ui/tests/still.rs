@@ -1,9 +1,9 @@
 //! Tests exporting a recorded run as a picture without a browser.
 
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::page::{Page, Theme};
 use slotlab_ui_protocol::view::animation::PictureOptions;

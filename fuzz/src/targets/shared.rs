@@ -4,14 +4,14 @@
 use super::run_bounded;
 use slotlab_app::Session;
 use slotlab_app::api::{ApiRequest, ArticleConnection};
-use slotlab_app::effects::BrowserState;
-use slotlab_app::formats::hand_in::HAND_IN;
 use slotlab_app::formats::{HandIn, Lesson};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::World;
 use slotlab_engine::timeline::Recording;
 use slotlab_engine::timeline::link::pack;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::HAND_IN;
 use slotlab_ui_protocol::page::Page;
 use std::cell::Cell;
 

@@ -3,9 +3,9 @@
 use super::best;
 use crate::{memory_mib, seconds};
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::{Session, view};
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, ProjectMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
 use std::hint::black_box;

@@ -13,12 +13,11 @@ mod saved_work;
 pub use request::ApiRequest;
 
 use super::source::{LoadError, LoadRequest};
-use super::{ApiAnswer, ApiEvent, ApiOutcome, ClusterStatus, VERSION, help};
+use super::{ApiAnswer, ApiEvent, ApiOutcome, ClusterStatus, help};
 use crate::labs::sharing::view::share_dialog;
 use crate::lessons::PartPhase;
 use crate::lessons::resume::WorkRevision;
 use crate::lessons::view::first_steps;
-use crate::lessons::view::first_steps::StepStatus;
 use crate::session::figure::{release_time, sync_request};
 use crate::simulation::console;
 use crate::simulation::run::view::server_state::Members;
@@ -33,11 +32,13 @@ use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::script::ScriptRequest;
 use slotlab_engine::sim::access::lacks_writes;
+use slotlab_ui_protocol::article::VERSION;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, PageMessage, PlaybackMessage, UndoMessage,
 };
 use slotlab_ui_protocol::page::Theme;
 use slotlab_ui_protocol::update::EmbedWork;
+use slotlab_ui_protocol::view::steps::StepStatus;
 use std::collections::VecDeque;
 
 /// The maximum length of the request queue.

@@ -10,13 +10,12 @@ mod help;
 mod source;
 mod state;
 
-pub use slotlab_ui_protocol::article::VERSION;
-
 pub(crate) use crate::article::wait::sleep_us;
 pub use connection::{ApiRequest, ArticleConnection};
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;
+use slotlab_ui_protocol::article::VERSION;
 
 /// The reply to a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]

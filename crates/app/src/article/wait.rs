@@ -10,12 +10,13 @@ pub(crate) use comment::WaitComment;
 
 use super::Command;
 use super::compare::{CommandInfo, is_omission, is_prose, log_text, without_trailing_comment};
-use crate::formats::{LessonLine, parse_article_line};
+use crate::formats::parse_article_line;
 use crate::session::block_command::is_redis;
 use comment::Meaning;
 use slotlab_client_tools::shell::prompt::{Pattern, is_comment, split_prompt};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::script::DIRECTIVES;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 
 /// A command with one of these words starts something that takes time.
 const CHANGE_WORDS: &str = "stop,kill,pkill,killall,pause,unpause,start,restart,up,down,run,rm,connect,disconnect,\

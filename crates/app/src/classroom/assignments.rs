@@ -2,14 +2,14 @@
 //!
 //! Invariant: once students may have an assignment, only its title can be edited.
 
-use super::HandOutMessage;
 use super::gradebook::scoring::Scoring;
 use super::gradebook::{Gradebook, Grader, SavedAssignment};
 use super::own_exercises::copy_title;
 use crate::classroom::handler::ClassroomHandler;
-use crate::effects::Effect;
 use crate::formats::assignment::max_exercises;
 use crate::formats::{Assignment, Handout};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::classroom::HandOutMessage;
 use slotlab_ui_protocol::messages::outside_work::AcceptWork;
 use slotlab_ui_protocol::messages::roster::ScoreSource;
 use slotlab_ui_protocol::storage::checksum;

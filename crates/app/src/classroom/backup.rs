@@ -7,7 +7,6 @@ use crate::classroom::handler::ClassroomHandler;
 use crate::classroom::saved_exercise::OwnExercise;
 use crate::classroom::saved_gradebooks::{merged, record_id};
 use crate::classroom::teacher_storage::ClassFile;
-use crate::effects::Effect;
 use crate::labs::storage::lab_records::SavedLab;
 use crate::labs::storage::records::Records;
 use crate::labs::storage::{ReadError, RecordKind, SavedRecord, Storage};
@@ -15,6 +14,7 @@ use crate::lessons::StudentAttempt;
 use crate::lessons::saved_progress::SavedProgress;
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::Effect;
 use std::collections::BTreeMap;
 
 /// How the file begins, so that a truncated one is recognised too.

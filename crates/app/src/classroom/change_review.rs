@@ -11,9 +11,9 @@ use super::saved_gradebooks::{merged, record_id};
 use super::staged::Staged;
 use super::teacher_storage::RemovedWork;
 use super::{Classroom, ClassroomState};
-use crate::effects::Effect;
 use crate::labs::storage::RecordKind;
 use serde::{Deserialize, Serialize};
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::storage::checksum;
 

@@ -2,17 +2,18 @@
 //!
 //! Invariant: a teacher's class is saved with every edit, valid or not, so an error never loses text.
 
+use super::Classroom;
 use super::handler::ClassroomHandler;
 use super::own_exercises::copy_title;
 use super::teacher_storage::{ClassFile, OwnClass};
-use super::{Classroom, ExerciseEditorMessage, HandOutMessage};
-use crate::effects::Effect;
 use crate::formats::course::parser::{MAX_CLASS_BYTES, class_text};
 use crate::formats::whitespace::trimmed;
 use crate::formats::{Assignment, Course, Lesson, parse_exercise};
 use crate::lessons::Lessons;
 use serde::{Deserialize, Serialize};
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::classroom::{ExerciseEditorMessage, HandOutMessage};
 use slotlab_ui_protocol::view::classes::ClassesMessage;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 

@@ -4,9 +4,7 @@
 //! author's later actions should make it true, or the exercise may be impossible. The suggested checks are in
 //! `classroom::view::draft`.
 
-pub use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
-
-use crate::effects::{Effect, Effects};
+use crate::effects::Effects;
 use crate::formats::parse_exercise;
 use crate::labs::sharing::recording::SharedMoment;
 use crate::lessons::{PartStart, with_check_context};
@@ -16,6 +14,8 @@ use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::World;
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
 use slotlab_what_if::checks::{CheckContext, Expression, LessonError};
 use slotlab_what_if::redact::Secrets;
 use std::cell::OnceCell;

@@ -10,10 +10,10 @@ use super::gradebook::{GradebookEntry, Grader, ScoreTable, StudentScores};
 use crate::formats::CUSTOM_ID;
 use crate::formats::feedback_link::{ExerciseResult, FeedbackError, ReturnedWork, StudentFeedback};
 use crate::lessons::Lessons;
-use crate::simulation::ids::LabId;
 use review::WorkReview;
 use serde::{Deserialize, Serialize};
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use std::collections::BTreeMap;
 
 /// The key under which a tab remembers the watched task across a reload.

@@ -31,21 +31,20 @@ mod staged;
 pub mod teacher_storage;
 pub mod view;
 
-pub use slotlab_ui_protocol::messages::classroom::{
-    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
-};
-
 pub(crate) use own_exercises::ExerciseNotice;
 
-use crate::effects::BrowserState;
 use crate::formats::Lesson;
 use crate::labs::storage::RecordCopy;
-use crate::simulation::ids::LabId;
 use gradebook::{DetailRows, Gradebook, Grader};
 use grading_job::{GradingJob, GradingResult};
 use results::ClassResults;
 use serde::{Deserialize, Serialize};
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
+};
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 use teacher_storage::{TeacherStorage, read_tab_value};
 

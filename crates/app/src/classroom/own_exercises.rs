@@ -3,13 +3,13 @@
 //! A version with other checks replaces the earlier one, whose hand-ins are graded again. A version that starts
 //! differently cannot replay them, so it is saved beside the earlier one.
 
-use super::ExerciseEditorMessage;
 use crate::Notice;
 use crate::classroom::handler::ClassroomHandler;
-use crate::effects::Effect;
 use crate::formats::course::own_file_stem;
 use crate::formats::{Lesson, parse_exercise};
 use slotlab_common::i18n::{Lang, text, word};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::classroom::ExerciseEditorMessage;
 use slotlab_ui_protocol::storage::checksum;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 

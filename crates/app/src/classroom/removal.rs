@@ -3,9 +3,9 @@
 use super::gradebook::{Gradebook, GradebookEntry, Grader, InputReport};
 use super::teacher_storage::RemovedWork;
 use crate::classroom::handler::ClassroomHandler;
-use crate::effects::Effect;
 use crate::formats::{ExerciseAttempt, parse_exercise};
 use slotlab_common::primitives::order::Gather;
+use slotlab_ui_protocol::effect::Effect;
 use std::collections::BTreeSet;
 
 impl ClassroomHandler<'_> {

@@ -2,9 +2,9 @@
 
 use super::handler::ClassroomHandler;
 use super::roster_upload::{FeedbackTarget, choose, upload_csv, worksheet_with_hand_ins};
-use crate::effects::Effect;
 use crate::links;
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::roster::RosterMessage;
 
 impl ClassroomHandler<'_> {

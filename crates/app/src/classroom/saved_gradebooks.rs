@@ -1,11 +1,11 @@
 //! Saves, loads, opens and deletes gradebooks in the browser's storage, and merges the changes of other tabs.
 
-use super::GradebookMessage;
 use super::gradebook::{Gradebook, InputReport};
 use crate::classroom::handler::ClassroomHandler;
-use crate::effects::Effect;
 use crate::labs::storage::RecordKind;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::classroom::GradebookMessage;
 use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 
 pub(super) fn record_id(book: &Gradebook) -> String {

@@ -6,12 +6,12 @@
 use super::draft::ExerciseDraft;
 use super::saved_exercise::{OwnExercise, latest_wordings};
 use crate::classroom::handler::ClassroomHandler;
-use crate::effects::{BrowserState, Effect};
 use crate::formats::{CUSTOM_ID, Lesson};
 use crate::labs::storage::{RecordKind, SavedRecord};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 
 const HAND_INS: &str = "hand-ins";
 const DRAFT: &str = "draft";

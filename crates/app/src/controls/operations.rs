@@ -8,13 +8,13 @@ use super::cluster_commands;
 use super::slot_migration::{MoveStep, SlotMigration};
 use crate::controls::failures::active;
 use crate::controls::handler::{ControlsHandler, ControlsRequest};
-use crate::effects::Effect;
 use crate::simulation::application::setup;
 use crate::simulation::client_side::{self, applications};
 use crate::simulation::console::terminal::Foreground;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::keys::NodeKeysMessage;
 use slotlab_ui_protocol::page::InspectorTab;
 

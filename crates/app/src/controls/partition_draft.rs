@@ -3,12 +3,14 @@
 //! Playback is suspended during drawing. The finished partition is stored only as a network rule, so it can be changed,
 //! moved and healed like one that was created in any other way.
 
-pub use slotlab_ui_protocol::messages::partition::PartitionMessage;
-
 use super::slot_selection;
-use crate::simulation::partition::{CutDirection, NetworkPartition, PartitionEffect, Scope};
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::messages::partition::{
+    CutDirection, PartitionEffect, PartitionMessage, Scope,
+};
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use std::collections::BTreeSet;
 
@@ -78,9 +80,7 @@ impl PartitionDraft {
             Message::Selection(SelectionMessage::Enter(_) | SelectionMessage::EnterShard(_)) => {
                 PartitionMessage::Apply
             }
-            Message::Slots(slot_selection::SlotsMessage::Select { at, .. }) => {
-                PartitionMessage::MarkSlotOwner(*at)
-            }
+            Message::Slots(SlotsMessage::Select { at, .. }) => PartitionMessage::MarkSlotOwner(*at),
             _ => return None,
         })
     }

@@ -3,13 +3,12 @@
 //! `#assignment=1.` and then JSON, packed like a run link. Each exercise is a built-in lesson's name or a whole file.
 //! Version 2 has an id or withholds solutions. Version 3 gives points.
 
-pub use slotlab_ui_protocol::messages::lessons::ASSIGNMENT;
-
 use super::Handout;
 use super::handout::without_solutions;
 use serde::{Deserialize, Serialize};
 use slotlab_engine::timeline::RecordingError;
 use slotlab_engine::timeline::link::{pack_version, unpack_version};
+use slotlab_ui_protocol::messages::lessons::ASSIGNMENT;
 
 const VERSION: u32 = 3;
 /// The most exercises in an assignment without points.

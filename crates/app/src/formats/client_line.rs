@@ -1,8 +1,8 @@
 //! Parses the lines of a lesson that name a client library. They are stored as [`LessonLine::Directive`].
 
-use super::LessonLine;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_engine::script::parse_application;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::checks::LessonError;
 
 /// A line that names a client library and its options.

@@ -5,8 +5,8 @@
 
 pub mod parser;
 
-use super::drill::Topic;
 use super::{CUSTOM_ID, Handout, Lesson};
+use slotlab_ui_protocol::messages::drill::Topic;
 use std::ops::Range;
 
 /// Separates the key of a lesson's edition from the first and the last part of an excerpt, as in `ask--1-2`.

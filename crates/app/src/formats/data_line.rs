@@ -1,10 +1,10 @@
 //! Parses the lines of a lesson that add keys, set traffic, change settings, send commands or submit its form. They are
 //! stored as [`LessonLine::Directive`].
 
-use super::LessonLine;
 use slotlab_client_tools::key_set::KeySet;
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_common::primitives::quote;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::checks::LessonError;
 use slotlab_what_if::checks::key_pattern::key_set;
 

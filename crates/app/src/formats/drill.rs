@@ -3,10 +3,9 @@
 //! One file serves all languages: `[[id]]` stands for a message of the locale files, which gets the drawn values as its
 //! arguments. `learning::flow::practice` runs an exercise to get one [`Drill`].
 
-pub use slotlab_ui_protocol::messages::drill::Topic;
-
 use super::Lesson;
 use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_ui_protocol::messages::drill::Topic;
 use std::sync::OnceLock;
 
 /// A practice question.

@@ -5,14 +5,13 @@
 //! checksum detects a lost or changed character. Invariant: parsing handles any input, and its result is bounded in
 //! size.
 
-pub use slotlab_ui_protocol::messages::lessons::HAND_IN;
-
 use serde::{Deserialize, Serialize};
 use slotlab_common::model::Spec;
 use slotlab_common::primitives::Seed;
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::link::{pack_version, unpack_version};
 use slotlab_engine::timeline::{self, Recording};
+use slotlab_ui_protocol::messages::lessons::HAND_IN;
 
 /// The version of a hand-in for one exercise.
 const VERSION: u32 = 1;

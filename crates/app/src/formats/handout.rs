@@ -1,11 +1,10 @@
 //! Encodes an exercise as a link and parses it back. The link holds the name of a built-in lesson, or the whole file.
 
-pub use slotlab_ui_protocol::messages::lessons::EXERCISE;
-
 use super::Lesson;
 use super::whitespace::{trimmed, with_plain_spaces};
 use slotlab_engine::timeline::RecordingError;
 use slotlab_engine::timeline::link::{pack_version, split_version, unpack_version};
+use slotlab_ui_protocol::messages::lessons::EXERCISE;
 use slotlab_what_if::checks::LessonError;
 
 /// The version of packed exercise links. The file inside, and its run, have versions of their own.

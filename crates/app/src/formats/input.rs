@@ -2,10 +2,10 @@
 //!
 //! Free text is put into a line after that has been split into words, so it never becomes a command.
 
-use super::LessonLine;
 use super::data_line::{DataLine, usage_error};
 use super::lines::parse_line;
 use slotlab_client_tools::key_set::{KeySet, MAX_KEY_BYTES, display_name};
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::checks::LessonError;
 use slotlab_what_if::checks::key_pattern::key_set;
 

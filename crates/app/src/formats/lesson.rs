@@ -3,8 +3,9 @@
 use super::challenge::{Challenge, Mechanism};
 use super::input::InputForm;
 use super::score::Score;
-use super::{CUSTOM_ID, ContentBlock, LessonLine, PartView, Task, TypedQuestion};
+use super::{CUSTOM_ID, ContentBlock, PartView, Task, TypedQuestion};
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::analysis::failure_test::FailureSpec;
 use slotlab_what_if::checks::Expression;
 use slotlab_what_if::design::DesignSpec;

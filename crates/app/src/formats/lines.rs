@@ -1,6 +1,5 @@
 //! Parses the lines that a lesson runs: commands, directives and waits.
 
-use super::LessonLine;
 use super::blocks::Lines;
 use super::client_line::ClientLine;
 use super::data_line::DataLine;
@@ -9,6 +8,7 @@ use super::hand_in::MAX_PART_US;
 use super::node_line::NodeLine;
 use slotlab_engine::node::commands;
 use slotlab_engine::script::DIRECTIVES;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::checks::error::LessonError;
 use slotlab_what_if::checks::tokens::parse_duration;
 

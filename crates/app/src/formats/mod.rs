@@ -47,8 +47,6 @@ mod tasks;
 pub(crate) mod values;
 pub(crate) mod whitespace;
 
-pub use slotlab_ui_protocol::messages::lessons::LessonLine;
-
 pub use answer_log::{AnswerLog, AnswerValue, RecordedAnswer};
 pub use assignment::Assignment;
 pub use blocks::bundle;
@@ -59,7 +57,7 @@ pub use digest::seed_of;
 pub use fill::fill;
 pub use hand_in::{HandIn, PartWork};
 pub use handout::parse_exercise;
-pub use handout::{CUSTOM_ID, EXERCISE, Handout};
+pub use handout::{CUSTOM_ID, Handout};
 pub use lesson::{Lesson, Part};
 pub use limits::PartError;
 pub use lines::parse_article_line;
@@ -67,6 +65,7 @@ pub(crate) use lines::{EXPORT_LINE, TEST_LINE, what_if_tool};
 use part_view::PartView;
 pub(crate) use question::normalized_answer;
 pub use question::{ExpectedAnswer, TypedQuestion};
+use slotlab_ui_protocol::messages::lessons::{EXERCISE, LessonLine};
 use slotlab_what_if::checks::Expression;
 pub use submission::{ExerciseAttempt, Submission};
 

@@ -339,7 +339,8 @@ fn paragraph(lines: &Lines<'_>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use crate::formats::{Lesson, LessonLine, Task};
+    use crate::formats::{Lesson, Task};
+    use slotlab_ui_protocol::messages::lessons::LessonLine;
 
     const HEAD: &str = "---\ntitle: One\nchapter: failures\n---\n## Part\n";
 

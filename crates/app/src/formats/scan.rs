@@ -4,9 +4,10 @@
 //! the parts of a saved mail.
 //! Invariant: anything that begins like a hand-in is returned, readable or not.
 
-use super::hand_in::{HAND_IN, HandInError, MAX_TEXT_BYTES};
+use super::hand_in::{HandInError, MAX_TEXT_BYTES};
 use super::submission::Submission;
 use percent_encoding::percent_decode_str;
+use slotlab_ui_protocol::messages::lessons::HAND_IN;
 
 /// A hand-in link in a text.
 #[derive(Debug)]

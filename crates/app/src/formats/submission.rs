@@ -3,9 +3,10 @@
 
 use super::answer_log::AnswerLog;
 use super::assignment::max_exercises;
-use super::hand_in::{HAND_IN, HandIn, HandInError, unpack_json};
+use super::hand_in::{HandIn, HandInError, unpack_json};
 use serde::{Deserialize, Serialize};
 use slotlab_engine::timeline::link::pack_version;
+use slotlab_ui_protocol::messages::lessons::HAND_IN;
 use std::collections::BTreeMap;
 
 /// The version of a hand-in for an assignment.

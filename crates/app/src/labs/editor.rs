@@ -2,8 +2,6 @@
 //!
 //! Invariant: edited text is always kept, even if the file cannot be parsed.
 
-pub use slotlab_ui_protocol::messages::lab::FileChange;
-
 pub(crate) use crate::simulation::run::seed::SEED;
 
 use serde::{Deserialize, Serialize};
@@ -12,6 +10,7 @@ use slotlab_client_tools::compose::{self, Files, LoadedProject};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_what_if::server_names;
 
 /// The files of a lab, the one that is open in the editor, and the project parsed from them.

@@ -2,13 +2,13 @@
 //! cluster description.
 
 use crate::labs::storage::lab_format::SavedRun;
-use crate::simulation::ids::RunRef;
 use crate::simulation::run::replay::Replay;
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::paste;
 use slotlab_client_tools::paste::PasteSource;
 use slotlab_common::primitives::from_json;
 use slotlab_engine::timeline::{Recording, RecordingContext, RecordingError};
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 
 /// A recording that is being opened.
 #[derive(Debug)]

@@ -1,11 +1,10 @@
 //! State of the dialog for pasting a cluster's description: what was recognised in the text, and the lab generated from
 //! it.
 
-pub use slotlab_ui_protocol::messages::paste::PasteMessage;
-
 use slotlab_client_tools::paste::lab::PastedProject;
 use slotlab_client_tools::paste::{self, Listing, PasteNote, Summary};
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use std::rc::Rc;
 
 /// The result of parsing the text in the dialog.

@@ -5,19 +5,18 @@
 //!
 //! Invariants: opening, booting or reloading never loses or replaces a lab, and two windows never write the same lab.
 
-pub use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
-
 use super::editor::Editor;
-use crate::effects::{BrowserState, Effects};
+use crate::effects::Effects;
 use crate::labs::sharing::shared_run::SharedRun;
 use crate::labs::storage::lab_format::{Lab, SavedRun};
 use crate::labs::storage::part_snapshots::PartSnapshots;
 use crate::labs::undo::history::UndoHistory;
-use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lab_store::{LabId, LabStoreMessage, RunRef};
 use std::collections::BTreeMap;
 
 /// A run that the user has left, kept in memory together with its editor state.

@@ -4,8 +4,8 @@
 //! of labs, and is emptied before a save is refused for lack of space. `labs::view::lab_list` shows it.
 
 use crate::labs::storage::lab_format::Lab;
-use crate::simulation::ids::LabId;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use std::collections::BTreeMap;
 
 const MAX_LABS: usize = 10;

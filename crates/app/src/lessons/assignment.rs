@@ -5,7 +5,6 @@
 //! the tab, because the next visitor may be another student.
 
 use super::{Lessons, PartPhase, StudentAttempt};
-use crate::effects::BrowserState;
 use crate::formats::course::CourseStep;
 pub(crate) use crate::formats::points::tasks;
 use crate::formats::points::{assignment_score, exact_percent, exercise_score};
@@ -14,6 +13,7 @@ use crate::formats::{
 };
 use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_what_if::checks::LessonError;
 
 /// The key of the link, in `localStorage` and `sessionStorage`.

@@ -5,7 +5,6 @@
 //! carry over an advantage. Grading is in `classroom::grading`, and the format is in `formats::hand_in`.
 
 use super::PartPhase;
-use crate::effects::Effect;
 use crate::formats::omitted::AnswerVerdict;
 use crate::formats::points::AttemptPoints;
 use crate::formats::question::TypedQuestion;
@@ -15,6 +14,7 @@ use crate::formats::{
 use crate::lessons::handler::LessonHandler;
 use serde::{Deserialize, Serialize};
 use slotlab_engine::script::fingerprint;
+use slotlab_ui_protocol::effect::Effect;
 use std::collections::BTreeMap;
 
 /// A student's attempt at an exercise that was handed out.

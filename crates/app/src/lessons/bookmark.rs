@@ -4,9 +4,9 @@
 //! the part starts again (`learning::flow::lessons`). A presentation saves its own position.
 
 use super::{ActiveLesson, LessonVisit, PartPhase};
-use crate::simulation::ids::RunRef;
 use serde::{Deserialize, Serialize};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 use slotlab_ui_protocol::page::{StageKind, Topic};
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -7,9 +7,9 @@ use super::saved_progress::{ProgressKey, SavedLesson, chapter_key};
 use super::{LessonProgress, Lessons, PartPhase, Progress};
 use crate::formats::course::{CourseStep, step_name};
 use crate::formats::{ContentBlock, Lesson, Part, Task};
-use crate::simulation::ids::LabId;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 
 /// The step or screen to open, as requested by a button or a URL.
 #[derive(Clone, PartialEq, Debug)]

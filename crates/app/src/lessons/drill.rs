@@ -1,9 +1,8 @@
 //! State and message handling for drills: an endless series of generated multiple-choice questions.
 
-pub use slotlab_ui_protocol::messages::drill::DrillMessage;
-
-use crate::formats::drill::{Drill, Topic};
+use crate::formats::drill::Drill;
 use slotlab_common::primitives::Seed;
+use slotlab_ui_protocol::messages::drill::{DrillMessage, Topic};
 
 /// The current question of a drill, and the score so far.
 #[derive(Clone, PartialEq, Debug)]

@@ -3,7 +3,7 @@
 //! The step is derived from the run at the cursor, so any way of doing a step counts, and a rewind or a reload needs no
 //! stored progress. If no step describes the run correctly, none is shown. The text is in `lessons::view::first_steps`.
 
-use crate::effects::{BrowserState, Effect, Effects};
+use crate::effects::Effects;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_common::model::spec::ContainerIx;
@@ -12,6 +12,7 @@ use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::client::application::keys::is_adding_keys;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use slotlab_engine::story::{Fault, Story, StoryOutcome};
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use std::collections::BTreeSet;
 
 /// The storage key that marks the first tour as closed. `www/first.js` reads it too.

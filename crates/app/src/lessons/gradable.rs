@@ -1,12 +1,12 @@
 //! Checks whether the student's work in the open part is within the grader's limits (`formats::limits`).
 
 use super::{ActiveLesson, PartPhase};
-use crate::effects::Effect;
 use crate::formats::{PartError, PartWork};
 use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
 use crate::simulation::run::Run;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::effect::Effect;
 
 impl LessonState<'_> {
     /// What was done in the open part up to the cursor; None unless it is an unsolved task that was handed out.

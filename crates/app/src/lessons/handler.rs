@@ -2,7 +2,6 @@
 //! checks.
 
 use crate::context::Context;
-use crate::effects::Effect;
 use crate::formats::library::{LessonLibrary, course_files};
 use crate::formats::question::names::ServerNames;
 use crate::formats::{AnswerLog, ExpectedAnswer, Lesson, Task, bundled_files};
@@ -14,6 +13,7 @@ use crate::simulation::run::Run;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Millis;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::effect::Effect;
 
 /// Mutable access to the lesson state. Its methods for progress and attempts are in the modules of those names.
 pub(crate) struct LessonHandler<'a> {

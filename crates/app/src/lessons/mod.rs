@@ -38,16 +38,12 @@ pub(crate) mod screen;
 mod settling;
 pub mod view;
 
-pub use slotlab_ui_protocol::messages::lessons::LessonsMessage;
-
 pub use attempt::StudentAttempt;
 pub use presentation::Presented;
 pub use progress::{LessonProgress, Progress};
 
-use crate::effects::BrowserState;
 use crate::formats::assignment::AssignmentError;
 use crate::formats::{AnswerLog, CUSTOM_ID, Course, ExpectedAnswer, Handout, Lesson, PartError};
-use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
 use presentation::saved::SavedPresentation;
@@ -56,6 +52,9 @@ use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_what_if::analysis::survival;
 use slotlab_what_if::checks::{CheckContext, LessonError};
 use std::collections::BTreeMap;

@@ -4,10 +4,10 @@
 use super::PartPhase;
 use super::assignment::tasks;
 use super::saved_progress::{ProgressKey, SavedLesson, SavedProgress};
-use crate::effects::Effect;
 use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
 use serde::{Deserialize, Serialize};
+use slotlab_ui_protocol::effect::Effect;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The ID of the single storage record that holds all progress.

@@ -6,12 +6,12 @@ use super::handler::LessonHandler;
 use super::query::LessonState;
 use super::{PartPhase, gradable};
 use crate::controls::nodes::cluster::{self, Blocker};
-use crate::effects::Effect;
 use crate::formats::{HandIn, Part, PartWork};
 use crate::simulation::run::operations::sample::open_transfers;
 use serde::{Deserialize, Serialize};
 use slotlab_engine::script::fingerprint;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::effect::Effect;
 
 /// The score and the work at a moment when a task's checks hold.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use super::{Lessons, PartPhase};
 use crate::formats::part_view::{Control, Detail, Pace, PartView};
 use crate::formats::{Task, WhyQuestion};
 use crate::labs::store::LabStore;
-use crate::simulation::ids::{LabId, RunRef};
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::ControlTab;
 

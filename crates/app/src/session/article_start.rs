@@ -1,16 +1,15 @@
 //! Applies the options of an embed that need an open run: its keys, lesson, script and first moment.
 
 use crate::controls::keys::actions::progress;
-use crate::formats::LessonLine;
 use crate::labs::sharing::article_script;
 use crate::labs::sharing::article_script::{REPLAY, REPLAY_LEAD_IN_US, REPLY_TIMEOUT_US};
-use crate::lessons::LessonsMessage;
 use crate::simulation::run::Run;
 use crate::{Notice, Session};
 use slotlab_common::i18n::text;
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::builder::CreateStepsMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::page::Topic;
 
 impl Session {

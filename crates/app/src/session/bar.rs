@@ -2,8 +2,8 @@
 
 use super::screen;
 use crate::controls::playground::Playground;
-use crate::effects::BrowserState;
 use crate::{Notice, Session};
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::page::{Panels, StageKind, Topic};
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab, PanelPlacement};
 use slotlab_ui_protocol::view::navigation::SideTab;

@@ -1,8 +1,9 @@
 //! Opens and closes dialogs, and handles the choices of the embed dialog.
 
 use crate::Session;
-use crate::labs::pasted_cluster::PasteMessage;
-use crate::labs::sharing::embed_options::{EmbedMessage, Embedding};
+use crate::labs::sharing::embed_options::Embedding;
+use slotlab_ui_protocol::messages::embedding::EmbedMessage;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::page::Dialog;
 
 impl Session {

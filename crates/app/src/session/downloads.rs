@@ -1,8 +1,8 @@
 //! Takes the run out of this page: as a file, as a project, or into a new window.
 
 use crate::Session;
-use crate::effects::Effect;
 use slotlab_engine::export;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::links::with_short_query;
 
 impl Session {

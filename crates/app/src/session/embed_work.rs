@@ -4,18 +4,18 @@
 //! other record, so the visitor's own labs and progress are neither shown nor changed.
 
 use super::embed_source::discard_initial_lab;
-use crate::effects::{BrowserState, Effect};
 use crate::labs::storage::lab_format::Lab;
 use crate::labs::storage::{RecordKind, Storage};
 use crate::lessons::PartPhase;
 use crate::lessons::assignment::FRAME_STUDENT_KEY;
-use crate::simulation::ids::RunRef;
 use crate::{Session, address};
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
 use slotlab_common::primitives::order::Gather;
 use slotlab_engine::timeline::BranchId;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 use slotlab_ui_protocol::update::EmbedWork;
 
 /// The state of an embed's lab.

@@ -2,9 +2,9 @@
 
 use crate::Session;
 use crate::controls::failures::active;
-use crate::effects::Effect;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Action, PlaceSet};
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::bar::ControlTab;

@@ -2,13 +2,8 @@
 
 use crate::Notice;
 use crate::Session;
-use crate::classroom::ClassroomMessage;
 use crate::classroom::backup;
 use crate::classroom::backup::is_backup;
-use crate::effects::Effect;
-use crate::effects::HistoryUpdate;
-use crate::formats::assignment::ASSIGNMENT;
-use crate::formats::hand_in::HAND_IN;
 use crate::formats::{Assignment, Handout};
 use crate::labs::config_sync::ConfigSync;
 use crate::labs::editor::with_bus_ports;
@@ -30,9 +25,12 @@ use slotlab_common::model::Profile;
 use slotlab_common::model::files::Upload;
 use slotlab_engine::sim::Place;
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, HostMessage};
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::messages::feedback::FEEDBACK;
 use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lessons::{ASSIGNMENT, HAND_IN};
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::page::{Dialog, Panel, Topic};

@@ -3,16 +3,15 @@
 //! A history entry is a lab and an address. Back and Forward never change a run.
 
 use crate::Session;
-use crate::effects::{Effect, HistoryUpdate};
 use crate::labs::undo::history::MAX_STEPS;
 use crate::labs::undo::page_steps::{Depth, Field, Location, PageState, PageStep, Settings};
 use crate::learning::flow::design;
 use crate::picture::navigation::default_view;
-use crate::simulation::ids::{LabId, RunRef};
 use crate::tools::builder::Builder;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
 use slotlab_ui_protocol::messages::hashing::HashMessage;
-use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::messages::lab_store::{LabId, LabStoreMessage, RunRef};
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::messages::why::Question;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, UndoMessage};

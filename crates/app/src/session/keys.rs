@@ -3,13 +3,13 @@
 use crate::Session;
 use crate::controls::keys::address::KeysRequest;
 use crate::controls::keys::{DEFAULT_PATTERN, actions};
-use crate::effects::Effect;
 use crate::simulation::client_side;
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
 use slotlab_client_tools::workload::keys::adding::AddProgress;
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::card::CARD_ID;

@@ -2,10 +2,10 @@
 
 use super::{history, teacher};
 use crate::Session;
-use crate::effects::HistoryUpdate;
 use crate::learning::flow::{course_steps, screen};
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::EntryId;
+use slotlab_ui_protocol::effect::HistoryUpdate;
 use slotlab_ui_protocol::messages::Navigation;
 
 pub(super) fn update(session: &mut Session, msg: Navigation) {

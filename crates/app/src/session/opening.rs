@@ -3,7 +3,6 @@
 //! A run that is not in memory is replayed over several frames. The previous run stays on the page meanwhile, and
 //! remains if the replay fails. A reopened run is paused.
 
-use crate::effects::{Effect, HistoryUpdate};
 use crate::labs::editor::Editor;
 use crate::labs::incoming_files;
 use crate::labs::opening::{Opening, OpeningReplay, RecordingOrigin};
@@ -14,7 +13,6 @@ use crate::labs::undo::history::Transition;
 use crate::labs::undo::user_action::UserAction;
 use crate::simulation::console::queue::CommandQueue;
 use crate::simulation::console::shell::direct::is_plain_up;
-use crate::simulation::ids::RunRef;
 use crate::simulation::narration::current_story::NarrationState;
 use crate::simulation::playback::zoom::TimelineZoom;
 use crate::simulation::run::branch_switch::RunMark;
@@ -34,6 +32,8 @@ use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
 use slotlab_ui_protocol::page::{ConsoleTab, Panel, Topic};
 
 use slotlab_engine::timeline::{Recording, RecordingContext};
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 
 /// The maximum number of pieces of a run that are replayed before the page is first drawn.
 const MAX_INITIAL_PIECES: usize = 120;

@@ -3,8 +3,8 @@
 use super::nodes;
 use crate::Session;
 use crate::controls::handler::ControlsRequest;
-use crate::effects::Effect;
 use crate::simulation::client_side;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::{OperationMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Panel;

@@ -1,8 +1,9 @@
 //! Handles the console, the other panels, the dialogs and the preferences.
 
 use crate::Session;
-use crate::effects::Effect;
 use crate::simulation::console::input;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::console::HEIGHT;
 use slotlab_ui_protocol::messages::{ConsoleMessage, PageMessage};
 use slotlab_ui_protocol::page::{Panel, Topic};
 use slotlab_ui_protocol::view::navigation::SideTab;
@@ -35,7 +36,7 @@ impl Session {
             }
             ConsoleMessage::ConsoleHeight(height) => {
                 self.page.resize_console(height);
-                self.effects.persist(input::HEIGHT, format!("{:.0}", self.page.console_height));
+                self.effects.persist(HEIGHT, format!("{:.0}", self.page.console_height));
             }
             ConsoleMessage::WatchBoot => self.console_handler().watch_boot(),
             ConsoleMessage::ShowTab(tab) => self.console_handler().show_tab(tab),

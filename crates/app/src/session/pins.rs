@@ -4,13 +4,13 @@
 use crate::address;
 use crate::controls::pins::request::KeyOperation;
 use crate::controls::pins::{Scope, cut_off};
-use crate::effects::Effect;
 use crate::formats::part_view::parse_pins;
 use crate::simulation::client_side;
 use crate::simulation::requests::text::argument;
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Slot;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::messages::{Message, OperationMessage};
 use slotlab_ui_protocol::page::StageKind;

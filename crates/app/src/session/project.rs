@@ -2,9 +2,9 @@
 
 use super::teacher;
 use crate::Session;
-use crate::effects::Effect;
-use crate::labs::editor::FileChange;
 use crate::labs::opening::Opening;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{BrowserMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 

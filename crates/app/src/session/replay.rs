@@ -1,7 +1,6 @@
 //! Handles the messages of the application panel and of replays, which repeat an incident with one change, such as
 //! another client or server version. Both involve playback, undo and saving.
 
-use crate::effects::Effect;
 use crate::labs::store::ParkedRun;
 use crate::labs::undo::history::Transition;
 use crate::labs::undo::user_action::UserAction;
@@ -17,6 +16,7 @@ use slotlab_common::i18n::word;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::{Action, Entry};
 use slotlab_engine::story::Fault;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;

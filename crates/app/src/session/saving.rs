@@ -5,20 +5,19 @@
 //! trash, and the undo history of the lab being saved. Saved labs and runs are never removed; the new work is marked as
 //! not saved.
 
-use crate::effects::{Effect, HistoryUpdate};
 use crate::labs::storage::lab_format::{Lab, SavedRun};
 use crate::labs::storage::lab_records::{LabCopies, SavedLab, has_same_work};
 use crate::labs::storage::open_lab::{OpenLab, to_saved_run};
 use crate::labs::storage::records::Records;
-use crate::labs::store::LabStoreMessage;
 use crate::labs::undo::history::{Transition, UndoHistory};
 use crate::labs::undo::user_action::UserAction;
 use crate::lessons::StudentAttempt;
 use crate::lessons::bookmark::Bookmark;
-use crate::simulation::ids::{LabId, RunRef};
 use crate::{Notice, Session};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::text;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lab_store::{LabId, LabStoreMessage, RunRef};
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::storage::{CACHE_KEY, StorageWrite};
 

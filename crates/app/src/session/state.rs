@@ -38,6 +38,7 @@ use slotlab_common::primitives::Seed;
 use slotlab_engine::sim::EntryId;
 use slotlab_ui_protocol::article::Article;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 use slotlab_ui_protocol::messages::why::Question;
 use slotlab_ui_protocol::page::Page;
 
@@ -221,7 +222,7 @@ pub struct SharingState {
     /// The origin of the run, if it is not the learner's own, such as a shared link.
     pub shared_run: Option<SharedRun>,
     /// The `guest` of the run that was open before a reload, held until that run has been replayed.
-    pub(crate) restored_shared_run: Option<(ids::RunRef, SharedRun)>,
+    pub(crate) restored_shared_run: Option<(RunRef, SharedRun)>,
     /// The options chosen in the dialog for embedding the page in one's own article.
     pub embedding: Option<embed_options::Embedding>,
     /// The figure that the Embed dialog is composing.

@@ -2,7 +2,7 @@
 
 use crate::Session;
 use crate::address::{TEACHERS, value};
-use crate::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::page::Dialog;
 
 /// Opens the dialog if the address names it, unless a link has already opened another dialog.

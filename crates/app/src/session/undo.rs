@@ -2,14 +2,14 @@
 
 use crate::Session;
 use crate::controls::slot_migration::SlotMigration;
-use crate::effects::Effect;
 use crate::labs::editor::Editor;
 use crate::labs::undo::history::{Transition, UndoStep, UndoToast};
 use crate::labs::undo::user_action::UserAction;
-use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::branch_switch::RunMark;
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, Message, Navigation, PlaybackMessage, UndoMessage,

@@ -1,11 +1,11 @@
 //! Plays a run that What if has made from a copy of the cluster, and returns from it.
 
 use crate::Session;
-use crate::effects::{Effect, HistoryUpdate};
 use crate::labs::sharing::shared_run::SharedRun;
 use crate::simulation::run::Run;
 use crate::tools::what_if::Watching;
 use slotlab_client_tools::compose::Files;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 
 impl Session {

@@ -1,7 +1,7 @@
 //! Tracks and changes which side of a network partition the client is on. Behind the partition, the prompt and the
 //! application run in a cut-off container.
 
-use super::partition::{NetworkPartition, PartitionEffect, Scope};
+use super::partition::NetworkPartition;
 use crate::context::Context;
 use crate::simulation::application::setup;
 use crate::simulation::console::terminal::Foreground;
@@ -9,6 +9,7 @@ use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::{Action, ClientId, Place};
+use slotlab_ui_protocol::messages::partition::{PartitionEffect, Scope};
 
 /// The client applications that are currently writing.
 pub(crate) fn applications(run: &Run) -> Vec<ClientId> {

@@ -3,10 +3,9 @@
 //! A partition has no state besides its rule, so any rule of the right shape can be read back as a partition, however
 //! it was created. Partitions that are still being drawn are in `partition_draft`.
 
-pub use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, Scope};
-
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Place, PlaceSet, Rule};
+use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, Scope};
 
 /// A network partition, shown as a line on the stage.
 #[derive(Clone, PartialEq, Eq, Debug)]

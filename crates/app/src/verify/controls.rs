@@ -2,7 +2,8 @@
 
 use crate::formats::node_line::NodeLine;
 use crate::formats::part_view::control_name;
-use crate::formats::{Exercise, LessonLine, Part};
+use crate::formats::{Exercise, Part};
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::view::bar::Section;
 
 /// The words that `controls` lacks for this solution. A form or the design editor brings its own buttons.

@@ -14,8 +14,9 @@ pub use report::{ExerciseFinding, ExerciseReport};
 pub use run::ExerciseRun;
 
 use crate::formats::part_view::Control;
-use crate::formats::{Exercise, Lesson, LessonLine, Task};
+use crate::formats::{Exercise, Lesson, Task};
 use report::Problem;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use std::ops::Range;
 
 /// How many students `slotlab test` tries by default.

@@ -3,8 +3,9 @@
 
 use super::report::Problem;
 use super::run::ExerciseRun;
-use crate::formats::{ContentBlock, Exercise, Lesson, LessonLine, Task, fill};
+use crate::formats::{ContentBlock, Exercise, Lesson, Task, fill};
 use slotlab_common::primitives::Slot;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::checks::{CheckValue, Expression, ExpressionType, NameKind};
 
 /// If a rule names an unknown node, adds a node once so that its name becomes known. A rule that forbids adding a node

@@ -4,11 +4,6 @@
 //! The recording is played in an off-screen session, whose speed Auto sets the length of each chapter.
 //! The module `still` in `crates/ui/stage` draws the frames.
 
-pub(crate) use slotlab_ui_protocol::view::animation::{
-    PictureFrame, PictureFrames, PictureOptions, STAGE_SIZE,
-};
-
-use crate::effects::BrowserState;
 use crate::formats::part_view::parse_pins;
 use crate::session::figure::skip_to_end;
 use crate::simulation::narration::current_story::NarrationItem;
@@ -16,9 +11,12 @@ use crate::simulation::narration::view::chapter_text;
 use crate::view::summary_card;
 use crate::{Session, view};
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::{Page, Theme};
-use slotlab_ui_protocol::view::animation::Still;
+use slotlab_ui_protocol::view::animation::{
+    PictureFrame, PictureFrames, PictureOptions, STAGE_SIZE, Still,
+};
 use slotlab_ui_protocol::view::figure::STILL_SIZES;
 
 /// The time between frames, in wall-clock microseconds. The session would treat a longer frame as a stalled page.

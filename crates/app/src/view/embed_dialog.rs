@@ -1,22 +1,22 @@
 //! Builds the view data of the embed dialog: the options, the preview and the code to paste.
 
-pub use slotlab_ui_protocol::view::embed::EmbedView;
-
 use super::embed_snippets;
 use super::embed_snippets::{EmbedKind, Embedded};
 use crate::Session;
-use crate::formats::LessonLine;
-use crate::labs::sharing::embed_options::{AUTO_HEIGHT, EmbedMessage, Embedding, LoadWhen};
+use crate::labs::sharing::embed_options::{AUTO_HEIGHT, Embedding};
 use crate::labs::sharing::figure::parse_buttons;
 use crate::links;
 use crate::session::block_command::is_redis;
 use crate::simulation::console::shell::command::is_shell_command;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::article::{Article, Control};
+use slotlab_ui_protocol::messages::embedding::{EmbedMessage, LoadWhen};
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::page::{Dialog, Theme, Topic};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::button::Button;
+use slotlab_ui_protocol::view::embed::EmbedView;
 use slotlab_ui_protocol::view::stage::Stage;
 
 /// The dialog, if it is open.

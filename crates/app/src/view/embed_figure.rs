@@ -3,10 +3,10 @@
 //! The run is turned into `lab`, `keys` and `script`, and those are tried in a second session. If they do not give the
 //! same cluster, the figure gets the run's link instead.
 
-use super::animation::{self, PictureFrames};
+use super::animation::{self};
 use super::figure::describe_cluster;
 use crate::Session;
-use crate::formats::{LessonLine, parse_article_line};
+use crate::formats::parse_article_line;
 use crate::labs::editor::SEED;
 use crate::labs::sharing::embed_options::{Embedding, FigureContent};
 use crate::labs::sharing::figure::{parse_buttons, sends_commands};
@@ -22,7 +22,9 @@ use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::script::ScriptRequest;
 use slotlab_engine::sim::{Action, Place};
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::page::StageKind;
+use slotlab_ui_protocol::view::animation::PictureFrames;
 
 /// A longer script is no easier to read than a link.
 const MAX_LINES: usize = 20;

@@ -1,20 +1,20 @@
 //! Generates the code that an author pastes to embed a lab. Publishing platforms allow different kinds of content, so
 //! each gets its own snippet and a sentence of instructions.
 
-pub use slotlab_ui_protocol::view::article::{PICTURE_FILE_STEM, Snippet, SnippetPreparation};
-
 use super::embed_figure;
 use crate::Session;
 use crate::address::{Audience, RING_WITH_TEXT, url_encode};
 use crate::labs::editor::SEED;
-use crate::labs::sharing::embed_options::{AUTO_HEIGHT, Embedding, LoadWhen};
+use crate::labs::sharing::embed_options::{AUTO_HEIGHT, Embedding};
 use crate::labs::sharing::view::poster;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::article::{Article, Control};
 use slotlab_ui_protocol::links::with_short_query;
+use slotlab_ui_protocol::messages::embedding::LoadWhen;
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::animation::STAGE_SIZE;
+use slotlab_ui_protocol::view::article::{PICTURE_FILE_STEM, Snippet, SnippetPreparation};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::figure::STILL_SIZES;
 use slotlab_ui_protocol::view::stage::Stage;

@@ -5,7 +5,6 @@ use super::card::subject::{self, Candidate, Status, Subject};
 use super::card::view::sentences;
 use crate::Session;
 use crate::controls::pins::view::ring_labels;
-use crate::formats::LessonLine;
 use crate::labs::sharing::figure::{Figure, Press};
 use crate::session::figure::scrubber;
 use crate::simulation::narration::view::change_text;
@@ -17,13 +16,14 @@ use crate::simulation::run::changes::Change;
 use crate::simulation::run::log_importance::{Importance, importance};
 use crate::simulation::run::view::server_state::{Member, Members};
 use crate::simulation::run::view::timers::{self, Timer, TimerKind};
-use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::client::application::traffic::traffic;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::figure::{FigureCaption, FigureView, Player};
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// With more nodes, the alternative text only counts them.
 const MAX_DESCRIBED_NODES: usize = 12;

@@ -12,14 +12,16 @@ use crate::picture::stage::view::packets::VisiblePacket;
 use crate::picture::stage::view::packets::captions::PacketTexts;
 use crate::picture::stage::view::packets::filter::PacketFilter;
 use crate::simulation::playback::view::{buttons, magnifier};
-use crate::simulation::run::{FADE_OUT_US, IMPORTANT_FADE_OUT_US, Run};
+use crate::simulation::run::Run;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::{Action, PacketId, PacketInfo, PacketKind, Place};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
-use slotlab_ui_protocol::view::packets::{Flight, Glyph, Packets};
+use slotlab_ui_protocol::view::packets::{
+    FADE_OUT_US, Flight, Glyph, IMPORTANT_FADE_OUT_US, Packets,
+};
 use slotlab_ui_protocol::view::point::Point;
 use slotlab_ui_protocol::view::stage::Stage;
 use slotlab_ui_protocol::view::timeline::TimelineView;

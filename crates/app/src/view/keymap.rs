@@ -3,22 +3,22 @@
 //! The page receives the whole table in advance, because a key handler must decide at once whether to leave a key to
 //! the browser.
 
-pub use slotlab_ui_protocol::view::keymap::Keymap;
-
-use crate::classroom::ClassroomMessage;
 use crate::controls::diagnosis::view::leave_copy;
 use crate::controls::slot_selection;
-use crate::labs::store::LabStoreMessage;
 use crate::lessons::view::lesson_panel::{presentation, screen};
 use crate::simulation::playback::view::timeline::branches;
 use crate::{Session, lessons};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::messages::hashing::HashMessage;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::messages::partition::PartitionMessage;
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::messages::{
     Message, Navigation, PageMessage, PlaybackMessage, SelectionMessage, ShareMessage,
 };
 use slotlab_ui_protocol::page::{Dialog, Panel, StageKind, Topic};
+use slotlab_ui_protocol::view::keymap::Keymap;
 
 /// The shortcuts that are active in the current state.
 pub fn draw(session: &Session) -> Keymap {
@@ -95,7 +95,7 @@ fn page_message(session: &Session, key: &str) -> Option<Message> {
             if session.controls.slot_selection.is_some()
                 || session.controls.nodes.held_replica().is_some() =>
         {
-            Message::Slots(slot_selection::SlotsMessage::Cancel)
+            Message::Slots(SlotsMessage::Cancel)
         }
         "Escape" if session.controls.partition_draft.is_some() => {
             Message::Partition(PartitionMessage::DrawWithKeyboard)

@@ -1,10 +1,9 @@
 //! Builds the page-wide view data: language, theme, open panels and dialog.
 
-pub use slotlab_ui_protocol::view::outline::Outline;
-
 use crate::Session;
 use slotlab_client_tools::compose::Severity;
 use slotlab_common::model::Spec;
+use slotlab_ui_protocol::view::outline::Outline;
 
 pub(crate) fn draw(session: &Session) -> Outline {
     let page = &session.page;

@@ -2,8 +2,6 @@
 //! and losses. Clicking a number seeks to its moment and keeps the card open. The headline always describes the moment
 //! on the screen.
 
-pub use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
-
 use crate::Session;
 use crate::picture::stage::view::last_command::{
     known_keys, lost_a_write_to, pinned_keys, writes_since,
@@ -16,13 +14,13 @@ use crate::simulation::narration::view::chapter_text::{
 use crate::simulation::narration::view::narrator::with_narrator;
 use crate::simulation::narration::view::operation::{self, plain_row};
 use crate::simulation::narration::view::outage;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use crate::simulation::run::story_steps::cursor_for_time;
-use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::i18n::{Arg, Lang, seconds, text, word};
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::story::narrator::Narrator;
 use slotlab_engine::story::{Fault, Metric, Story, StoryMeasurement, StoryOutcome};
+use slotlab_ui_protocol::view::story_card::{FigureRow, StoryCard};
 
 /// Builds the summary card, if one is open.
 pub fn draw(session: &Session) -> Option<StoryCard> {

@@ -1,7 +1,5 @@
 //! The top bar: the state of the cluster.
 
-pub use slotlab_ui_protocol::view::top_bar::TopBar;
-
 use crate::Session;
 use crate::picture::stage::view::data::wording::text_with_count;
 use crate::simulation::run::view::cluster_status;
@@ -9,6 +7,7 @@ use crate::simulation::run::view::cluster_status::PillState;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::page::{ConsoleTab, Page, Topic};
 use slotlab_ui_protocol::view::data::{DataView, KeyTotals};
+use slotlab_ui_protocol::view::top_bar::TopBar;
 
 /// In a narrower or lower window the status has room for two or three words of detail. In pixels.
 const WIDE_HEADER: (f64, f64) = (900.0, 600.0);

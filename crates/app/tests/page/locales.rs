@@ -1,11 +1,11 @@
 //! Tests the locale files: every message exists in both languages and is used, and every fact has one.
 
 use slotlab_app::lessons::view::glossary;
-use slotlab_app::lessons::view::glossary::TERMS;
 use slotlab_client_tools::compose::DiagnosticCode;
 use slotlab_common::i18n::{self, Lang, ids};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::NodeId;
+use slotlab_ui_protocol::view::terms::{TERMS, find};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
@@ -128,7 +128,7 @@ fn every_other_sentence_is_used_by_the_code() {
         slotlab_what_if::checks::TABLE.iter().any(|it| it.name.replace('_', "-") == name)
     };
     let made = |id: &String| {
-        let is_term = id.strip_prefix("term-").is_some_and(|id| glossary::find(id).is_some());
+        let is_term = id.strip_prefix("term-").is_some_and(|id| find(id).is_some());
         let is_note =
             id.strip_prefix("note-").is_some_and(|id| notes.contains(&format!("#= {id}\n")));
         is_term
@@ -172,7 +172,7 @@ fn every_marked_word_leads_to_a_term() {
         for rest in lines.flat_map(|line| line.split("](").skip(1)) {
             let id = rest.split(')').next().unwrap_or_default();
             marks += 1;
-            assert!(glossary::find(id).is_some(), "{}: [...]({id})", lang.tag());
+            assert!(find(id).is_some(), "{}: [...]({id})", lang.tag());
         }
         assert!(10 < marks, "{marks} marks");
     }

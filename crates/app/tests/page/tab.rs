@@ -3,9 +3,9 @@
 use crate::browser::Browser;
 use crate::view::{self, View};
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Action, World};
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage,
 };

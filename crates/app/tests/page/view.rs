@@ -4,8 +4,8 @@ pub(crate) use slotlab_app::view::{View, of};
 
 use slotlab_app::Session;
 use slotlab_app::inspect::card_with_details;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::card::{Block, Card, CardKind};

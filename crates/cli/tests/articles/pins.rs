@@ -5,8 +5,8 @@ use super::{block, passes, test};
 use serde_json::json;
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
-use slotlab_app::effects::BrowserState;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::page::Page;
 

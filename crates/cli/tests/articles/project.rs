@@ -6,8 +6,8 @@ use crate::support::temporary_file;
 use serde_json::{Value, json};
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
-use slotlab_app::effects::BrowserState;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::{Message, Navigation};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
 

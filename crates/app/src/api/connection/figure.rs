@@ -1,9 +1,9 @@
 //! The requests `press` and `figure`, with which an article presses a figure's buttons and saves its reader's presses.
 
-use crate::effects::Effect;
 use crate::session::figure;
 use crate::{Session, view};
 use serde::{Deserialize, Serialize};
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::figure::FigureMessage;
 use slotlab_ui_protocol::view::figure::{BUTTON_IDS, PLAY_ID};

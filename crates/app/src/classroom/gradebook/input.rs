@@ -9,14 +9,13 @@ use super::{
     ClassRoster, GradebookEntry, Grader, InputError, MAX_ENTRIES, Receipt, RosterOptions,
     SavedAssignment, exercise_key,
 };
-use crate::formats::assignment::{ASSIGNMENT, AssignmentError};
+use crate::formats::assignment::AssignmentError;
 use crate::formats::hand_in::HandInError;
 use crate::formats::scan::{FoundLink, find_links};
-use crate::formats::{
-    Assignment, CUSTOM_ID, EXERCISE, Handout, Lesson, Submission, parse_exercise,
-};
+use crate::formats::{Assignment, CUSTOM_ID, Handout, Lesson, Submission, parse_exercise};
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::order::Gather;
+use slotlab_ui_protocol::messages::lessons::{ASSIGNMENT, EXERCISE};
 use slotlab_what_if::checks::LessonError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -7,10 +7,10 @@
 use super::Grader;
 use crate::classroom::grading_job::{GradingResult, InputHash};
 use crate::classroom::handler::ClassroomHandler;
-use crate::effects::{BrowserState, Effect};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use sha1::{Digest, Sha1};
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use slotlab_ui_protocol::storage::{CACHE_KEY, checksum};
 use slotlab_ui_protocol::{pack, try_unpack};
 use std::collections::BTreeMap;

@@ -2,7 +2,6 @@
 
 use super::class_plan::{plan, step_title, summary};
 use crate::Session;
-use crate::classroom::ExerciseEditorMessage;
 use crate::classroom::classes::{ImportOutcome, file, own_exercises};
 use crate::formats::assignment::MAX_EXERCISES;
 use crate::formats::course::parser::{MAX_CLASS_BYTES, MAX_SCREENS};
@@ -11,6 +10,7 @@ use crate::lessons::presentation::saved::Source;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::classroom::ExerciseEditorMessage;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::classes::{

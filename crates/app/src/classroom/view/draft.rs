@@ -1,15 +1,14 @@
 //! View data for authoring an exercise from a moment of a run: the suggested checks, and two indicators that show
 //! whether the exercise starts unsolved and can be solved.
 
-pub use slotlab_ui_protocol::view::author::AuthorView;
-
 use crate::Session;
-use crate::classroom::draft::{CheckStatus, DraftCheck, ExerciseDraft};
-use crate::simulation::playback::view::time_format::seconds;
+use crate::classroom::draft::{CheckStatus, ExerciseDraft};
 use crate::simulation::run::Run;
-use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::i18n::{Arg, Lang, seconds, text, word};
 use slotlab_common::primitives::Slot;
+use slotlab_ui_protocol::messages::author::DraftCheck;
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::author::AuthorView;
 use slotlab_what_if::checks::{CheckFunction, TABLE};
 
 /// The authoring dialog, while it is open.

@@ -1,13 +1,13 @@
 //! View data for the question whether to save a change that lowers grades.
 
 use crate::Session;
-use crate::classroom::ClassroomMessage;
 use crate::classroom::change_review::GradeQuestion;
 use crate::classroom::gradebook::{GradeKind, LoweredGrade};
 use crate::classroom::labels::assignment_title;
 use crate::formats::points::rounded;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::view::teacher::{GradeChangeRow, GradeChangesView};
 
 pub(crate) fn draw(session: &Session) -> Option<GradeChangesView> {

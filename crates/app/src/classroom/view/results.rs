@@ -2,8 +2,6 @@
 //!
 //! `classroom::grading` decides what counts as solved.
 
-pub(crate) use slotlab_ui_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
-
 use crate::classroom::feedback::wording::LessonWording;
 use crate::classroom::gradebook::scoring::CountedEntry;
 use crate::classroom::gradebook::{Grader, percent};
@@ -14,6 +12,7 @@ use crate::classroom::results::{ClassResults, GradedHandIn};
 use crate::formats::hand_in::HandInError;
 use crate::formats::{Lesson, PartError, Task};
 use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_ui_protocol::view::grades::{GradeOutcome, GradeRow, PredictionBars};
 use slotlab_what_if::table_text::{aligned, csv_of};
 use std::collections::BTreeMap;
 

@@ -1,8 +1,6 @@
 //! View data for the teacher's dialog: the exercises to hand out, the gradebook, and the results of one exercise.
 
-pub use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, progress};
-
-use super::results::{COLUMNS, GradeRow, bars, graded_csv, headline, rows};
+use super::results::{COLUMNS, bars, graded_csv, headline, rows};
 use super::{gradebook, outside_work};
 use crate::Session;
 use crate::classroom::gradebook::{SavedAssignment, exercise_key};
@@ -10,15 +8,16 @@ use crate::classroom::labels::assignment_titles;
 use crate::classroom::{Classroom, ExerciseNotice};
 use crate::formats::{CUSTOM_ID, Handout, Lesson, drill, editions, parse_exercise};
 use crate::labs::sharing::view::qr;
-use crate::lessons::LessonsMessage;
 use crate::links;
 use crate::links::length_warning;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::author::AuthorView;
-use slotlab_ui_protocol::view::classroom::HandOutView;
+use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView, progress};
+use slotlab_ui_protocol::view::grades::GradeRow;
 use slotlab_ui_protocol::view::teacher::{ExerciseGroup, Prompt, TeacherTab};
 
 /// The teacher's dialog, while it is open.

@@ -9,11 +9,11 @@ pub(crate) mod view;
 
 use crate::context::Context;
 use crate::controls::keys::actions::add_keys;
-use crate::effects::{BrowserState, Effect};
 use crate::warnings::SkipReason;
 use key_list::KeyList;
 use slotlab_common::model::files::Upload;
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 
 const MAX_FIELDS: usize = 5;

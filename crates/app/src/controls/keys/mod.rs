@@ -7,12 +7,13 @@ pub(crate) mod requests;
 pub(crate) mod view;
 
 use crate::context::Context;
-use crate::effects::{BrowserState, Effect, Effects};
+use crate::effects::Effects;
 use crate::simulation::run::Run;
 use slotlab_client_tools::key_set::{KeySet, KeySetError, MAX_KEY_BYTES, keys_per_slot};
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::key_census::status::KeyState;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use slotlab_ui_protocol::view::keys_panel::TrafficMode;
 
 /// The initial text of the field.

@@ -8,9 +8,9 @@ pub(crate) mod view;
 
 use crate::address::query;
 use crate::formats::part_view::MAX_PINS;
-use crate::simulation::ids::LabId;
 use slotlab_client_tools::key_set::display_name;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use std::mem::{replace, take};
 
 const DEFAULT_VALUE: &str = "paid";

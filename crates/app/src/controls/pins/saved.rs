@@ -1,10 +1,11 @@
 //! Stores the pins of the labs that were used last, so that a return to the page finds them.
 
 use super::{Pins, Scope};
-use crate::effects::{BrowserState, Effects};
+use crate::effects::Effects;
 use crate::formats::part_view::MAX_PINS;
-use crate::simulation::ids::LabId;
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 
 const STORAGE_KEY: &str = "pins";
 const MAX_LABS: usize = 20;

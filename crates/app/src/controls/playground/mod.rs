@@ -1,9 +1,10 @@
 //! The playground's state: whether the first screen is shown, and when the bar's tab follows the run.
 
-use crate::effects::{BrowserState, Effects};
+use crate::effects::Effects;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::view::bar::ControlTab;
 
 /// The storage key of the open tab. `www/first.js` reads this key and `ALL_TOOLS_KEY` too.

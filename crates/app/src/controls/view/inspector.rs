@@ -1,21 +1,19 @@
 //! Builds the Node panel: one server's actual state, its view of the cluster, its keys and its log.
 
-pub use slotlab_ui_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
-
 use super::keys;
 use super::node_menu::describe_node;
 use crate::Session;
 use crate::simulation::narration::view::log_sentence;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use crate::simulation::run::view::server_state::{Member, Members, ProcessState};
-use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::i18n::{Arg, Lang, seconds, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::SlotSet;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::page::InspectorTab;
 use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::inspector::{BeliefRow, Inspector, ServerChoice, TabView};
 use slotlab_ui_protocol::view::rich;
 use slotlab_ui_protocol::view::rich::Rich;
 

@@ -2,24 +2,26 @@
 //! the partition. While a partition is being drawn, it shows instructions instead.
 
 use slotlab_ui_protocol::view::button::Button;
-pub use slotlab_ui_protocol::view::partition::PartitionNote;
 
 use super::partition_effects::PartitionExplainer;
 use crate::Session;
 use crate::controls::network_commands;
-use crate::controls::partition_draft::{PartitionDraft, PartitionMessage};
+use crate::controls::partition_draft::PartitionDraft;
 use crate::simulation::client_side;
-use crate::simulation::partition::{CutDirection, NetworkPartition, PartitionEffect, Scope};
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::playback::view::buttons::is_past;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::blocked_links::BlockedLinks;
 use crate::simulation::run::view::server_state::Members;
-use slotlab_common::i18n::{Arg, Lang, text, word};
+use slotlab_common::i18n::{Arg, Lang, seconds, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::partition::{
+    CutDirection, PartitionEffect, PartitionMessage, Scope,
+};
 use slotlab_ui_protocol::view::bar::ControlTab;
 use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::partition::PartitionNote;
 use slotlab_ui_protocol::view::stage::Stage;
 
 /// Builds the card if a partition exists or is being drawn.

@@ -3,9 +3,7 @@
 //! The text describes the current state. A side without a majority of the masters refuses commands, but only after it
 //! has noticed. The majority side refuses them too while the slots of the unreachable masters are not served.
 
-pub use slotlab_ui_protocol::view::partition::ClientReply;
-
-use crate::simulation::partition::{NetworkPartition, PartitionEffect, Scope};
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use crate::simulation::run::view::blocked_links::BlockedLinks;
 use crate::simulation::run::view::server_state::{Member, Members, NodeTableEntry};
@@ -13,6 +11,8 @@ use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_ui_protocol::messages::partition::{PartitionEffect, Scope};
+use slotlab_ui_protocol::view::partition::ClientReply;
 
 /// A master with slots, with the number of slot-owning masters that it knows and the number that it can reach.
 struct Voter<'a> {

@@ -2,10 +2,11 @@
 
 use super::{Course, CourseChapter, CourseExercise, CourseStep, Screen, index_of};
 use crate::formats::assignment::MAX_EXERCISES;
-use crate::formats::drill::{PracticeFile, Topic};
+use crate::formats::drill::PracticeFile;
 use crate::formats::whitespace::with_plain_spaces;
 use crate::formats::{CUSTOM_ID, Handout, Lesson};
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::messages::drill::Topic;
 use slotlab_what_if::checks::LessonError;
 use slotlab_what_if::checks::suggestion::nearest;
 

@@ -2,9 +2,9 @@
 //!
 //! They are applied once, as soon as the run exists. Errors are shown on the page, where the author sees them.
 
-use crate::formats::LessonLine;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::{Millis, duration};
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 
 /// Limits on what a URL can request: script lines here, and virtual microseconds in `MAX_DURATION_US`.
 const MAX_LINES: usize = 100;

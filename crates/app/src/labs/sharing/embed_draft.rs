@@ -1,9 +1,10 @@
 //! Stores what an author has entered in the embed dialog, so that a return to the same lab finds it.
 
 use super::embed_options::Embedding;
-use crate::effects::{BrowserState, Effects};
-use crate::simulation::ids::LabId;
+use crate::effects::Effects;
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 
 const STORAGE_KEY: &str = "embed";
 

@@ -2,11 +2,10 @@
 //!
 //! `view::embed_snippets` turns them into code to paste.
 
-pub use slotlab_ui_protocol::messages::embedding::{EmbedMessage, LoadWhen};
-
 use super::article_script::REPLAY;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::messages::embedding::{EmbedMessage, LoadWhen};
 use slotlab_ui_protocol::view::bar::Tabs;
 use std::cell::OnceCell;
 

@@ -3,12 +3,12 @@
 //! A figure's run depends only on its options and on the order of the presses, never on when they came.
 
 use super::article_script;
-use crate::formats::LessonLine;
 use crate::formats::data_line::DataLine;
 use crate::simulation::run::branch_switch::RunMark;
 use crate::simulation::run::changes::Baseline;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::view::figure::BUTTON_IDS;
 
 /// The maximum length of a label, in characters.

@@ -1,8 +1,8 @@
 //! Metadata about a run that was opened from another person's link or file.
 
-use crate::simulation::ids::LabId;
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 
 /// The origin and state of a run that another person shared.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

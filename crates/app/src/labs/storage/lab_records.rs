@@ -4,17 +4,17 @@
 
 use super::lab_format::{Lab, SavedRun};
 use super::{RecordCopy, RecordKind, SavedRecord, legacy};
-use crate::effects::Effect;
 use crate::labs::storage::Storage;
 use crate::labs::storage::records::Records;
 use crate::labs::store::LabStore;
 use crate::labs::trash::Trash;
 use crate::labs::undo::history::UndoHistory;
-use crate::simulation::ids::LabId;
 use serde::{Deserialize, Serialize};
 use slotlab_client_tools::compose::labs;
 use slotlab_engine::timeline::link::{LINK_VERSION, URL_PREFIX, split_version};
 use slotlab_engine::timeline::{Branches, Recording};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use slotlab_ui_protocol::storage::checksum;
 use std::collections::BTreeMap;
 

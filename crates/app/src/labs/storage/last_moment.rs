@@ -4,12 +4,12 @@
 //! on every frame. It applies only to the same run with the same number of actions, and only moves the cursor forwards,
 //! so the state at that time follows from the saved run alone.
 
-use crate::effects::{BrowserState, Effect};
 use crate::labs::store::LabStore;
-use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 
 const KEY: &str = "shown";
 

@@ -15,12 +15,12 @@ pub(crate) mod records;
 
 pub(crate) use entry::{ReadError, RecordKind};
 
-use crate::simulation::ids::RunRef;
 use entry::{PREFIX, RecordHeader, StoredValue};
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
 use slotlab_common::primitives::order::{Arrange, Gather};
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 use slotlab_ui_protocol::storage::{StorageWrite, checksum};
 use std::collections::{BTreeMap, BTreeSet};
 

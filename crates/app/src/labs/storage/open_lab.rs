@@ -2,10 +2,10 @@
 
 use super::lab_format::{Lab, SavedRun};
 use crate::labs::sharing::shared_run::SharedRun;
-use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
 use serde::{Deserialize, Serialize};
 use slotlab_engine::timeline::Branches;
+use slotlab_ui_protocol::messages::lab_store::RunRef;
 use std::collections::BTreeSet;
 
 /// The lab and run that a window has open, saved for its next load.

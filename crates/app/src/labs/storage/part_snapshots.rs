@@ -4,8 +4,9 @@
 //! entries, and `Effect::SetTabValue` writes one, or removes it if the value is `None`.
 
 use super::lab_format::Lab;
-use crate::effects::{BrowserState, Effect, Effects};
+use crate::effects::Effects;
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use std::collections::BTreeMap;
 
 const KEY_PREFIX: &str = "part.";

@@ -1,8 +1,9 @@
 //! `Records`: the interface through which features save and delete records in the browser's storage.
 
 use super::{RecordKind, SavedRecord};
-use crate::effects::{Effect, Effects};
+use crate::effects::Effects;
 use crate::labs::storage::Storage;
+use slotlab_ui_protocol::effect::Effect;
 
 /// The saved records, with the effect queue that writes them to the browser.
 pub(crate) struct Records<'a> {

@@ -1,7 +1,5 @@
 //! Builds the labels of the Undo and Redo buttons, and the toast that follows an action, an undo or a redo.
 
-pub(crate) use slotlab_ui_protocol::view::undo::{Toast, Undo};
-
 use super::history::{Transition, UndoToast};
 use super::page_steps::{PageStep, Settings};
 use super::user_action::UserAction;
@@ -14,6 +12,7 @@ use crate::simulation::run::log_importance::{Importance, importance};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_engine::sim::{Action, Entry, EntryKind};
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage, UndoMessage};
+use slotlab_ui_protocol::view::undo::{Toast, Undo};
 
 /// Undo and redo of a session.
 pub(crate) fn draw(session: &Session) -> Undo {

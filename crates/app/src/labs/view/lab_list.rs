@@ -1,17 +1,15 @@
 //! Builds the lab menu: the name of the open lab, and the lists of built-in, saved and deleted labs.
 
-pub use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
-
 use crate::Session;
 use crate::labs::storage::ReadError;
 use crate::labs::storage::lab_format::{Lab, SavedRun};
 use crate::labs::storage::open_lab::MAX_ACTIONS;
-use crate::simulation::ids::{LabId, RunRef};
-use crate::simulation::playback::view::time_format::seconds;
 use slotlab_client_tools::compose::labs::{BuiltInLab, LABS};
-use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, seconds, text, word};
 use slotlab_common::primitives::Time;
 use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
+use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 
 /// Builds the lab menu. The lists are only included while they are shown.
 pub fn draw(session: &Session) -> LabMenu {

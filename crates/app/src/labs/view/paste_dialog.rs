@@ -1,11 +1,10 @@
 //! Builds the dialog for pasting a cluster: what was recognised, and how the simulated lab differs from the real
 //! cluster.
 
-pub use slotlab_ui_protocol::view::paste::Paste;
-
 use crate::Session;
 use slotlab_client_tools::paste::{PasteNote, Summary};
 use slotlab_common::i18n::word;
+use slotlab_ui_protocol::view::paste::Paste;
 
 /// Builds the dialog, if it is open.
 pub fn draw(session: &Session) -> Option<Paste> {

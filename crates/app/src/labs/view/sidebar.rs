@@ -1,9 +1,5 @@
 //! Builds the Lab sidebar: the file tabs, the open file with its diagnostics, and the Boot button.
 
-pub use slotlab_ui_protocol::view::files_panel::{
-    ApplyToOthersView, DiagnosticView, FileTab, FilesPanelView, SourceLine,
-};
-
 use crate::Session;
 use crate::labs::incoming_files::missing_path;
 use crate::labs::missing_conf;
@@ -11,6 +7,9 @@ use crate::simulation::run::view::next_step;
 use slotlab_client_tools::compose::{Diagnostic, Severity};
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::model::files::split_encoding;
+use slotlab_ui_protocol::view::files_panel::{
+    ApplyToOthersView, DiagnosticView, FileTab, FilesPanelView, SourceLine,
+};
 
 /// The maximum number of servers that are listed by name.
 const MAX_NAMES: usize = 8;

@@ -10,11 +10,11 @@ pub(crate) mod view;
 
 pub(crate) use record::{Revision, current_mistake};
 
-use crate::effects::BrowserState;
 use crate::lessons::course_progress::ChallengeScreen;
-use crate::simulation::ids::LabId;
 use received::Received;
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 
 #[derive(Debug, Default)]
 pub(crate) struct Challenges {

@@ -1,13 +1,13 @@
 //! A challenge that came as a link. Its solution is scored in a hidden session, apart from the learner's own work.
 
 use crate::classroom::score_replay::{ReplayedSolution, ScoreReplay};
-use crate::effects::Effect;
 use crate::formats::challenge_link::{ChallengeLink, ChallengeSource};
 use crate::formats::hand_in::HandInError;
 use crate::formats::{Lesson, parse_exercise};
 use crate::lessons::Lessons;
-use crate::simulation::ids::LabId;
 use serde::{Deserialize, Serialize};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use slotlab_what_if::checks::LessonError;
 
 pub(super) const STORAGE_KEY: &str = "challenge";

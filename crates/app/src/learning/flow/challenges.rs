@@ -2,12 +2,12 @@
 
 use super::course_steps;
 use crate::Session;
-use crate::effects::{Effect, HistoryUpdate};
 use crate::formats::{CUSTOM_ID, Handout};
 use crate::learning::challenges::received::{Received, SavedLink};
 use crate::learning::challenges::{Revision, current_mistake};
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::lessons::saved_progress::results::SavedChallenge;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::page::{Dialog, StageKind};
 use slotlab_ui_protocol::view::challenges::ChallengesMessage;

@@ -3,11 +3,11 @@
 use crate::Session;
 use crate::controls::cluster_commands::wait_until;
 use crate::controls::keys::KeysPanel;
-use crate::effects::Effect;
 use crate::formats::part_view::{Control, Pace};
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
 use crate::simulation::run::operations::sample::running_manager;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::view::bar::Section;

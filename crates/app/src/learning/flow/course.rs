@@ -2,18 +2,16 @@
 
 use crate::Session;
 use crate::classroom::score_replay;
-use crate::effects::{Effect, HistoryUpdate};
 use crate::formats::assignment::AssignmentError;
 use crate::formats::hand_in::name;
-use crate::formats::{
-    AnswerLog, Assignment, CUSTOM_ID, HandIn, Handout, Lesson, LessonLine, PartWork, Task,
-};
+use crate::formats::{AnswerLog, Assignment, CUSTOM_ID, HandIn, Handout, Lesson, PartWork, Task};
 use crate::lessons::PartPhase;
 use crate::lessons::assignment::{
     AssignedExercise, FRAME_STUDENT_KEY, LINK_KEY, OpenAssignment, STUDENT_KEY, tasks,
 };
 use crate::lessons::attempt::StudentAttempt;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonLine};
 use slotlab_ui_protocol::page::Dialog;
 
 impl Session {

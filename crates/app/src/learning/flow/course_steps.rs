@@ -1,14 +1,15 @@
 //! Navigates to a step of the course or of a lesson, from a button, from the address or with the browser's Back.
 
 use super::{lab, presentation};
-use crate::effects::{Effect, HistoryUpdate};
 use crate::formats::course::{CourseStep, LessonRef, index_of};
-use crate::formats::{Lesson, LessonLine, Task, editions};
+use crate::formats::{Lesson, Task, editions};
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use crate::lessons::handler::REPLY_US;
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::page::Dialog;
 
 #[inline(never)]

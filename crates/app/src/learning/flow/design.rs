@@ -3,17 +3,16 @@
 
 use crate::Session;
 use crate::controls::keys::address::KeysRequest;
-use crate::effects::Effect;
-use crate::labs::store::LabStoreMessage;
 use crate::lessons::PartPhase;
 use crate::lessons::design::playback::FailurePlayback;
 use crate::lessons::design::{DesignTask, Test, saved};
 use crate::lessons::handler::PART_START_GAP;
-use crate::simulation::ids::LabId;
 use crate::simulation::run::Run;
 use crate::tools::builder::ARCHIVE;
 use crate::tools::builder::design_edit;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::lab_store::{LabId, LabStoreMessage};
 use slotlab_ui_protocol::page::{StageKind, Topic};
 use slotlab_ui_protocol::view::design::{DesignMessage, Item, Target};
 use slotlab_ui_protocol::view::keys_panel::TrafficMode;

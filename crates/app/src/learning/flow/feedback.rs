@@ -8,10 +8,10 @@ use crate::classroom::feedback::{
 };
 use crate::classroom::gradebook::AdjustedValue;
 use crate::classroom::labels::titles;
-use crate::effects::Effect;
 use crate::formats::feedback_link::{ExerciseResult, StudentFeedback};
 use crate::labs::sharing::article_script::REPLY_TIMEOUT_US;
 use crate::links;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::PlaybackMessage;
 use slotlab_ui_protocol::messages::feedback::{FeedbackMessage, MAX_COMMENT_CHARS};
 use slotlab_ui_protocol::page::{Dialog, Topic};

@@ -2,17 +2,17 @@
 //! unfinished. The browser's Back and Forward open the snapshot that was taken when a part was left.
 
 use crate::Session;
-use crate::effects::{Effect, HistoryUpdate};
 use crate::formats::{Handout, Lesson};
 use crate::labs::storage::lab_format::Lab;
 use crate::labs::undo::history::UndoHistory;
-use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
 use crate::simulation::run::replay::replay_at_once;
 use slotlab_client_tools::compose::print;
 use slotlab_common::model::{Config, Spec};
 use slotlab_common::primitives::Seed;
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_what_if::checks::LessonError;
 

@@ -5,20 +5,20 @@ mod lines;
 mod prediction;
 
 use super::{course_steps, lab, presentation, stage};
-use crate::effects::Effect;
-use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson, LessonLine};
+use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson};
 use crate::labs::undo::history::UndoHistory;
 use crate::lessons::bookmark::Bookmark;
 use crate::lessons::{ActiveLesson, LessonVisit, PartPhase, PartStart, StudentAttempt};
 use crate::simulation::console::shell::suggest::Suggestion;
-use crate::simulation::ids::RunRef;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::running_manager;
 use crate::{Session, effects};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::primitives::Seed;
 use slotlab_engine::timeline::RecordingContext;
-use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lab_store::RunRef;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::page::{Dialog, StageKind};
 
 /// Wall-clock microseconds after the last narrated event, after which the rest of a prediction is skipped.
@@ -171,7 +171,7 @@ impl Session {
         let seed = Seed(student_seed.or(lesson.seed).unwrap_or(crate::labs::editor::SEED));
         let Some(run) = lab::first_run(self, &lesson, seed) else { return };
         self.enter_run(RunRef { lab, run: 0 }, run);
-        self.effects.push(effects::Effect::UpdateHistory(effects::HistoryUpdate::Push, lab.0));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, lab.0));
         self.lessons.script_error = None;
         self.navigation.show_cluster(lesson.parts[0].view.kind);
         let run_id = self.run.as_ref().map_or(0, Run::instance_id);
@@ -248,8 +248,8 @@ impl Session {
             self.console.node = Some(to);
         }
         self.undo.history.hide_toast();
-        self.effects.push(effects::Effect::ResetTextScroll);
-        self.effects.push(effects::Effect::Focus("lesson-title"));
+        self.effects.push(Effect::ResetTextScroll);
+        self.effects.push(Effect::Focus("lesson-title"));
     }
 
     /// Moves to the next part. After the last one, it shows the hand-in or the list of lessons.
@@ -326,8 +326,8 @@ impl Session {
             }
         }
         let open = return_to.map_or(self.labs.open().lab, |run_ref| run_ref.lab);
-        self.effects.push(effects::Effect::UpdateHistory(effects::HistoryUpdate::Replace, open.0));
-        self.effects.push(effects::Effect::Focus("stage"));
+        self.effects.push(Effect::UpdateHistory(HistoryUpdate::Replace, open.0));
+        self.effects.push(Effect::Focus("stage"));
     }
 
     /// Updates the open lesson after the user switches labs, returns to a lesson's lab or reboots its files.

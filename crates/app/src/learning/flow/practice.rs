@@ -1,14 +1,15 @@
 //! Makes a practice question by opening its exercise in a hidden session.
 
 use crate::Session;
-use crate::formats::drill::{Drill, PracticeFile, Topic, templates};
+use crate::formats::drill::{Drill, PracticeFile, templates};
 use crate::formats::{CUSTOM_ID, ContentBlock, HandIn, Lesson};
 use crate::labs::store::LabStore;
 use crate::lessons::StudentAttempt;
-use crate::lessons::drill::{DrillHandler, DrillMessage};
+use crate::lessons::drill::DrillHandler;
 use crate::lessons::output::matching_lines;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Rng, Seed};
+use slotlab_ui_protocol::messages::drill::{DrillMessage, Topic};
 use slotlab_ui_protocol::page::{Dialog, Page};
 
 impl Drill {

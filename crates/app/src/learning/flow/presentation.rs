@@ -4,14 +4,15 @@ mod legacy;
 mod step;
 
 use crate::classroom::classes;
-use crate::effects::{Effect, HistoryUpdate};
 use crate::formats::{CUSTOM_ID, Handout, Lesson, parse_exercise};
 use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::deck::{Deck, SlideKind};
 use crate::lessons::presentation::saved::{Cursor, KEY, SavedPresentation, Source};
-use crate::lessons::{LessonVisit, Lessons, LessonsMessage, PartPhase};
+use crate::lessons::{LessonVisit, Lessons, PartPhase};
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::presentation::{Countdown, PresentationMessage, Subject};
 

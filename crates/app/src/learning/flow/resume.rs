@@ -4,10 +4,10 @@ use crate::Session;
 use crate::classroom::score_replay::regraded;
 use crate::formats::Lesson;
 use crate::formats::hand_in::HandInError;
+use crate::lessons::StudentAttempt;
 use crate::lessons::resume::state;
-use crate::lessons::{LessonsMessage, StudentAttempt};
 use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 
 /// The exercises that wait for a student's name, each with its variant.
 pub(crate) fn offered_exercises(session: &Session) -> Vec<(&Lesson, String)> {

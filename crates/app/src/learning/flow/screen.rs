@@ -1,13 +1,13 @@
 //! Handles the messages of a lesson's step, and keeps its prompt responsive.
 
-use crate::effects::{Effect, HistoryUpdate};
 use crate::lessons::PartPhase;
 use crate::lessons::bookmark::{ClockState, SavedScreen};
-use crate::simulation::ids::LabId;
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::run::replay::replay_at_once;
 use crate::{Notice, Session};
 use slotlab_common::i18n::text;
+use slotlab_ui_protocol::effect::{Effect, HistoryUpdate};
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::page::Panels;

@@ -2,8 +2,8 @@
 
 use crate::labs::storage::lab_format::Lab;
 use crate::labs::store::LabStore;
-use crate::simulation::ids::LabId;
 use slotlab_common::i18n::{Lang, word};
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use slotlab_what_if::design::Design;
 
 /// Finds the lab whose files match a design. Comments are ignored, since they may be in another language.

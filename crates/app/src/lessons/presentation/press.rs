@@ -2,10 +2,11 @@
 
 use super::saved::{Cursor, Round};
 use crate::formats::part_view::Pace;
-use crate::formats::{ClientLine, ContentBlock, EXPORT_LINE, Exercise, LessonLine, Part, Task};
+use crate::formats::{ClientLine, ContentBlock, EXPORT_LINE, Exercise, Part, Task};
 use crate::lessons::query::LessonState;
 use crate::lessons::{PartPhase, moments};
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use std::ops::Range;
 
 /// What one press of Next does.

@@ -2,9 +2,9 @@
 //!
 //! Each tab stores its presentation in its open lab. The most recent one is also stored for the whole browser.
 
-use crate::effects::BrowserState;
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::from_json;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::view::presentation::Countdown;
 use std::collections::BTreeMap;
 

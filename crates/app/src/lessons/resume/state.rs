@@ -4,7 +4,7 @@
 //! Invariant: shortening the state changes no points and gives no tries back. Grading ignores the results.
 
 use super::LONG_ANSWER;
-use crate::formats::hand_in::{HAND_IN, HandInError, unpack_json};
+use crate::formats::hand_in::{HandInError, unpack_json};
 use crate::formats::omitted::AnswerVerdict;
 use crate::formats::points::{AttemptPoints, PartPoints};
 use crate::formats::submission::DRAW_VERSION;
@@ -13,6 +13,7 @@ use crate::lessons::StudentAttempt;
 use serde::{Deserialize, Serialize};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::timeline::link::pack_version;
+use slotlab_ui_protocol::messages::lessons::HAND_IN;
 use std::collections::BTreeMap;
 
 /// The fields of a [`StudentAttempt`] other than its hand-in. Field names are part of the format.

@@ -4,10 +4,10 @@
 use super::steps;
 use crate::Session;
 use crate::formats::course::CourseStep;
-use crate::lessons::{Lessons, LessonsMessage};
+use crate::lessons::Lessons;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_ui_protocol::messages::course::CourseMessage;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::button::Button;

@@ -1,13 +1,11 @@
 //! Builds the drill dialog: the question, its choices, and the explanation after an answer.
 
-pub use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
-
 use crate::Session;
-use crate::formats::drill::Topic;
-use crate::lessons::drill::DrillMessage;
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::drill::{DrillMessage, Topic};
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::drill::{DrillChoice, DrillView};
 use slotlab_ui_protocol::view::rich;
 use slotlab_ui_protocol::view::rich::Rich;
 

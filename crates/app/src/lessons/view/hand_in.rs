@@ -1,18 +1,18 @@
 //! Builds the student's dialogs for an exercise that was handed out: the one that asks for their name, and the hand-in.
 
-pub use slotlab_ui_protocol::view::exercise::{
-    ExerciseList, ExerciseOffer, ExerciseRow, HandInTask, HandInView,
-};
-
 use super::{assignment, attempt_warnings};
 use crate::Session;
 use crate::formats::points::points_text;
 use crate::formats::{Part, Submission, Task};
-use crate::lessons::{LessonsMessage, StudentAttempt};
+use crate::lessons::StudentAttempt;
 use crate::links;
 use slotlab_common::i18n::{Arg, text, word};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::exercise::{
+    ExerciseList, ExerciseOffer, ExerciseRow, HandInTask, HandInView,
+};
 
 /// Builds the dialog for an exercise that was opened but not started, while it is shown.
 pub fn offer(session: &Session) -> Option<ExerciseOffer> {

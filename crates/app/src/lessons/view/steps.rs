@@ -3,11 +3,11 @@
 use crate::Session;
 use crate::address::query;
 use crate::formats::editions;
-use crate::lessons::LessonsMessage;
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::view::button::Button;
 
 /// In the course: the step's number in its chapter, from 1, and how many steps that has.

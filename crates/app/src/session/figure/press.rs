@@ -3,7 +3,6 @@
 use super::skip_to_end;
 use crate::controls::keys::requests;
 use crate::controls::nodes::cluster::needs_rebalance;
-use crate::formats::LessonLine;
 use crate::formats::data_line::DataLine;
 use crate::formats::node_line::NodeLine;
 use crate::labs::sharing::article_script::REPLY_TIMEOUT_US;
@@ -22,6 +21,7 @@ use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::script::{Directive, ScriptRequest};
 use slotlab_engine::sim::{Action, EntryKind};
 use slotlab_ui_protocol::messages::OperationMessage;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::page::Topic;
 
 /// The number of presses after which a figure has to start again.

@@ -8,7 +8,6 @@ pub(crate) mod setup;
 pub(crate) mod view;
 
 use crate::context::Context;
-use crate::effects::BrowserState;
 use crate::simulation::client_side;
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::config::{changed_options, requested_name};
@@ -16,6 +15,7 @@ use slotlab_client_tools::client::{ClientConfig, OptionKind, OptionValue};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Millis;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::effect::BrowserState;
 
 /// The storage key of the last replay's client.
 pub(crate) const REPLAY_CLIENT_KEY: &str = "replay-client";

@@ -3,8 +3,6 @@
 //! `Foreground` determines which program gets the line, and `shell` interprets shell lines. While playback is paused,
 //! a command advances the simulation just until its reply arrives. The console is drawn in `view`.
 
-pub use slotlab_ui_protocol::messages::console::{HEIGHT, PromptKey};
-
 use super::shell;
 use super::shell::command::{is_shell_command, starts_redis_cli};
 use super::shell::suggest::Suggestion;
@@ -12,7 +10,6 @@ use super::shell::{LineEffect, ShellReply, complete, suggest};
 use super::terminal::Foreground;
 use crate::Notice;
 use crate::context::Context;
-use crate::effects::Effect;
 use crate::simulation::client_side;
 use crate::simulation::console::fallback_node::FallbackNode;
 use crate::simulation::console::line_editor::LineEditor;
@@ -25,6 +22,8 @@ use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::{Action, ClientId, EntryId, EntryKind, Place};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::console::{HEIGHT, PromptKey};
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 
 /// The number of lines that fit above the prompt, including the typed one.

@@ -3,7 +3,7 @@
 //! It only handles text, and lasts until the page is closed, whichever run is open. The browser tracks the caret;
 //! [`edit`] implements the terminal keys that a browser's input field lacks.
 
-pub use slotlab_ui_protocol::messages::console::edit;
+use slotlab_ui_protocol::messages::console::edit;
 
 /// The console's input line and its history.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -107,7 +107,8 @@ impl LineEditor {
 
 #[cfg(test)]
 mod tests {
-    use super::{LineEditor, edit};
+    use super::LineEditor;
+    use slotlab_ui_protocol::messages::console::edit;
 
     #[test]
     fn the_keys_of_a_terminal_edit_the_line() {

@@ -1,9 +1,8 @@
 //! Maps the chapters of a failure to the phases shown in the chapter row, each with a symbol and a word. All chapters
 //! of an election form one phase.
 
-pub use slotlab_ui_protocol::view::phase::StoryPhase;
-
 use slotlab_engine::story::{ChapterKind, Fault};
+use slotlab_ui_protocol::view::phase::StoryPhase;
 
 /// The part that a chapter belongs to.
 pub fn of(kind: ChapterKind, fault: Fault) -> StoryPhase {

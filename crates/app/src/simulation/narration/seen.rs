@@ -1,11 +1,12 @@
 //! Remembers which kinds of chapter this browser has already shown in slow motion. The playground plays those quickly
 //! from then on.
 
-use crate::effects::{BrowserState, Effects};
+use crate::effects::Effects;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::Phase;
 use crate::simulation::run::story_steps::NarrationStep;
 use slotlab_engine::story::{ChapterKind, Fault};
+use slotlab_ui_protocol::effect::BrowserState;
 use std::collections::BTreeSet;
 
 /// The storage key. Its value is a list of chapter names, separated by spaces.

@@ -1,8 +1,8 @@
 //! Playing a change of the layout at the speed Auto: evenly, without stopping for its chapters.
 
 use super::handler::PlaybackHandler;
-use crate::simulation::run::IMPORTANT_FADE_OUT_US;
 use crate::simulation::run::operations::sample::running_manager;
+use slotlab_ui_protocol::view::packets::IMPORTANT_FADE_OUT_US;
 
 /// How often operations are sampled, in virtual microseconds.
 const SLICE_US: u64 = 10_000;

@@ -8,7 +8,7 @@ use crate::simulation::narration::current_story::NarrationState;
 use crate::simulation::playback::auto_speed::NextStep;
 use crate::simulation::playback::lookahead::Lookahead;
 use crate::simulation::playback::state::Playback;
-use crate::simulation::playback::zoom::{TimelineZoom, Zoom};
+use crate::simulation::playback::zoom::TimelineZoom;
 use crate::simulation::run::Run;
 use crate::simulation::run::incident::{Downtime, Incident, RECOVERY_LIMIT};
 use crate::simulation::run::log_importance::Importance;
@@ -19,6 +19,7 @@ use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::client::application::keys::is_adding_keys;
 use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
+use slotlab_ui_protocol::messages::zoom::Zoom;
 use slotlab_ui_protocol::page::NarrationPace;
 
 /// The furthest that a seek may go beyond the time simulated so far.

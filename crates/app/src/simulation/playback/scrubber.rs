@@ -1,10 +1,11 @@
 //! The scale of a replay's scrubber. Its phases are evenly spaced, because an election is too short to hit otherwise.
 
-use crate::simulation::narration::chapter_symbols::{self, StoryPhase};
+use crate::simulation::narration::chapter_symbols::{self};
 use crate::simulation::run::Run;
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::story::Fault;
+use slotlab_ui_protocol::view::phase::StoryPhase;
 use std::ops::Range;
 
 /// The number of positions from one phase to the next.

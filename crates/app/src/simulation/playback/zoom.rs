@@ -3,10 +3,9 @@
 //! During playback the visible window follows the playhead, a page at a time. Invariant: the window lies within the
 //! run.
 
-pub use slotlab_ui_protocol::messages::zoom::Zoom;
-
 use crate::simulation::run::Run;
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::messages::zoom::Zoom;
 
 /// The timeline's zoom window, as start time and length in virtual microseconds. `None` shows the whole run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -15,13 +15,13 @@ pub(crate) mod transcript;
 
 use crate::address::query;
 use crate::context::Context;
-use crate::effects::{BrowserState, Effect};
 use crate::simulation::run::seed::SEED;
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;
 use slotlab_client_tools::compose::{self, Files};
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Seed;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage, LayoutField};
 use slotlab_ui_protocol::view::design::{Item, Target};
 use slotlab_what_if::design::Design;

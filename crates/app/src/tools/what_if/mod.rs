@@ -15,9 +15,7 @@ pub(crate) mod view;
 
 use crate::Notice;
 use crate::context::Context;
-use crate::effects::{BrowserState, Effect};
 use crate::simulation::application::address_of;
-use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
 use options::{Options, Tool, ToolAnalysis};
 use scripts::{SCRIPT, ScriptChoice, Scripts};
@@ -28,6 +26,8 @@ use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Millis, from_json};
 use slotlab_engine::sim::{Action, World};
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_what_if::analysis::output::fix::FixText;
 use slotlab_what_if::analysis::output::{self, case_title};

@@ -4,8 +4,9 @@
 //! another choice nor an address replaces them.
 
 use super::options::Options;
-use crate::effects::{Effect, Effects};
+use crate::effects::Effects;
 use slotlab_client_tools::compose::Files;
+use slotlab_ui_protocol::effect::Effect;
 use std::collections::BTreeMap;
 
 /// The name of the field.

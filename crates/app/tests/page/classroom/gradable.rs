@@ -8,10 +8,11 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::{Grade, TaskResult};
 use slotlab_app::formats::hand_in::MAX_PART_US;
-use slotlab_app::formats::{HandIn, Lesson, LessonLine, PartError, bundle, parse_exercise};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{HandIn, Lesson, PartError, bundle, parse_exercise};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage, ProjectMessage, UndoMessage};
 
 /// The first check holds before its part begins, and has to be made true again.

@@ -13,23 +13,23 @@ mod submitters;
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
-use slotlab_app::classroom::{
-    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
-};
 use slotlab_app::formats::{
     AnswerLog, Assignment, ExerciseAttempt, HandIn, Handout, PartWork, Submission, parse_exercise,
     seed_of,
 };
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{Upload, UploadError};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
+};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::classroom::ClassroomView;
 
 /// An exercise in which server 700`n` is down and has to be started.
 fn file(n: u16) -> String {

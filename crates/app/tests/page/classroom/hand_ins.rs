@@ -5,21 +5,23 @@ mod goals;
 
 use crate::browser::{self, Browser};
 use crate::view;
-use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
 use slotlab_app::classroom::grading::{Grade, Grading, TaskMistake};
 use slotlab_app::classroom::grading_job::GradingJob;
 use slotlab_app::classroom::results::ClassResults;
 use slotlab_app::classroom::view::results::{csv, rows};
 use slotlab_app::formats::hand_in::HandInError;
-use slotlab_app::formats::{HandIn, Handout, Lesson, LessonLine, PartError, Task, parse_exercise};
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{HandIn, Handout, Lesson, PartError, Task, parse_exercise};
+use slotlab_app::lessons::PartPhase;
 use slotlab_app::{Session, classroom};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::link::{pack, unpack};
 use slotlab_ui_protocol as protocol;
+use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{
     BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
 };
@@ -262,12 +264,12 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     browser.send(&mut session, PageMessage::Dialog(Some(Dialog::Classroom)));
     browser.send(
         &mut session,
-        Message::Classroom(classroom::ClassroomMessage::ImportText("Ada: I did it!".into())),
+        Message::Classroom(ClassroomMessage::ImportText("Ada: I did it!".into())),
     );
     let says = |session: &Session| view::of(session).classroom.expect("it is open").summary;
     assert!(says(&session).starts_with("There is no hand-in"), "{}", says(&session));
     let chat = format!("Ada\n{}\nGrace\n{} thanks\n handin=1.lost", hands[0], hands[1]);
-    browser.send(&mut session, Message::Classroom(classroom::ClassroomMessage::ImportText(chat)));
+    browser.send(&mut session, Message::Classroom(ClassroomMessage::ImportText(chat)));
     assert!(says(&session).starts_with("Some hand-ins are for an exercise"), "{}", says(&session));
     let file = Files::new().with("back.md", BACK);
     browser.send(&mut session, ProjectMessage::Files(FileChange::Import(file)));
@@ -283,7 +285,7 @@ fn pasted_hand_ins_are_graded_in_the_background_and_can_be_watched() {
     let link = table.rows[0].link.clone().expect("it has a run");
     let own = session.labs.open().lab;
     for link in table.rows[1].link.clone().into_iter().chain([link]) {
-        browser.send(&mut session, Message::Classroom(classroom::ClassroomMessage::Watch(link)));
+        browser.send(&mut session, Message::Classroom(ClassroomMessage::Watch(link)));
         browser.settle(&mut session);
     }
     let guest = session.sharing.shared_run.as_ref().expect("it is somebody's");
@@ -312,10 +314,9 @@ fn grades_do_not_depend_on_workers_or_lost_jobs() {
     ada.parts[0].at = 30_000_000;
     let fill = |session: &mut Session, first: u64| {
         let hands = (first..first + 10).map(|seed| HandIn { seed, ..ada.clone() }.to_text() + "\n");
-        session.update(Message::Classroom(classroom::ClassroomMessage::Clear));
-        session.update(Message::Classroom(classroom::ClassroomMessage::ImportText(BACK.into())));
-        session
-            .update(Message::Classroom(classroom::ClassroomMessage::ImportText(hands.collect())));
+        session.update(Message::Classroom(ClassroomMessage::Clear));
+        session.update(Message::Classroom(ClassroomMessage::ImportText(BACK.into())));
+        session.update(Message::Classroom(ClassroomMessage::ImportText(hands.collect())));
     };
     let marks = |session: &mut Session| {
         while session.classroom.is_busy() {

@@ -4,15 +4,17 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, stage, student};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
-use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
-use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
 use slotlab_app::formats::{Assignment, HandIn, Handout, Lesson, parse_exercise};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, HandOutMessage,
+};
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::classroom::ClassroomView;
 use slotlab_ui_protocol::view::lesson_part::BlockView;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 

@@ -11,14 +11,14 @@ use serde_json::{Value, json};
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::classroom::grading::{Grade, GradeDetails, Grading};
-use slotlab_app::effects::BrowserState;
 use slotlab_app::formats::AnswerValue::{Prediction, Typed, Why};
 use slotlab_app::formats::{Assignment, ExerciseAttempt, Handout, RecordedAnswer, parse_exercise};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use slotlab_ui_protocol::page::Page;
 

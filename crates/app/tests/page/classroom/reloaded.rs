@@ -4,11 +4,12 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{BACK, does, grade, hand_in, stage, student};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::classroom::ClassroomMessage;
-use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
 };

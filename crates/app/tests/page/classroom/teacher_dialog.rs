@@ -1,10 +1,12 @@
 //! The teacher's dialog: its address, which tab is open, and what Hand out lists.
 
 use crate::learning::course::Tab;
-use slotlab_app::classroom::view::teacher_dialog::ClassroomView;
-use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, HandOutMessage};
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, HandOutMessage,
+};
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::classroom::ClassroomView;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 
 const ASSIGNMENT: &str = include_str!("../../../../../tests/cases/moodle/assignment.txt");

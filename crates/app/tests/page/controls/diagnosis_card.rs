@@ -4,12 +4,12 @@ use crate::tab::{Tab, assert_has};
 use slotlab_app::backend::{Backend, HostMetrics};
 use slotlab_app::formats::{Assignment, Handout};
 use slotlab_app::inspect;
-use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::FrameCadence;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
 use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::messages::{
     Message, PageMessage, PlaybackMessage, ProjectMessage, Request, ShareMessage, UndoMessage,

@@ -2,7 +2,6 @@
 
 use crate::view::{self, View};
 use slotlab_app::Session;
-use slotlab_app::controls::view::inspector::TabView;
 use slotlab_app::controls::view::node_actions;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::lessons::first_steps::TourProgress;
@@ -18,6 +17,7 @@ use slotlab_ui_protocol::page::{InspectorTab, Page};
 use slotlab_ui_protocol::view::button::Button;
 
 use slotlab_common::primitives::Slot;
+use slotlab_ui_protocol::view::inspector::TabView;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {

@@ -2,20 +2,20 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_app::controls::slot_selection;
-use slotlab_app::controls::view::partition_card::PartitionNote;
-use slotlab_app::effects::Effect;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::picture::stage::view::packet_routes::PacketRouter;
-use slotlab_app::simulation::partition::{PartitionEffect, Scope};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::partition::{PartitionEffect, PartitionMessage, Scope};
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
 };
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::partition::PartitionNote;
 
 /// The tutorial's cluster, formed and synchronized, and its servers 7001 to 7006.
 fn tutorial() -> (Session, Vec<ContainerIx>) {
@@ -51,11 +51,7 @@ fn the_partition_shortcut_focuses_a_node() {
 fn slots_cannot_be_selected_while_a_partition_is_drawn() {
     let (mut session, servers) = tutorial();
     session.update(Message::Partition(PartitionMessage::DrawWithKeyboard));
-    let press = Message::Slots(slot_selection::SlotsMessage::Select {
-        at: 100,
-        key: None,
-        is_dragged: false,
-    });
+    let press = Message::Slots(SlotsMessage::Select { at: 100, key: None, is_dragged: false });
     session.update(press.clone());
     assert!(session.controls.slot_selection.is_none(), "the card of the slots opened");
     assert_eq!(behind(&session), [servers[0]], "7001 has slot 100");

@@ -2,21 +2,20 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::slot_selection::SlotsMessage;
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::picture::stage::view::drawing::Stage;
-use slotlab_app::picture::stage::view::geometry::Point;
-use slotlab_app::picture::stage::view::node_angles::angle_of;
-use slotlab_app::simulation::console::view::ConsoleLine;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::{Action, Entry, EntryKind};
+use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, OperationMessage, PlaybackMessage, UndoMessage,
 };
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::console::ConsoleLine;
 use slotlab_ui_protocol::view::nodes_panel::NodesMessage;
+use slotlab_ui_protocol::view::point::{Point, angle_of};
+use slotlab_ui_protocol::view::stage::Stage;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {

@@ -1,10 +1,10 @@
 //! Tests the export of a run that was made in the page.
 
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::export;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use slotlab_ui_protocol::page::Page;
 

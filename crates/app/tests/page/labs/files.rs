@@ -2,8 +2,9 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::{Editor, FileChange};
+use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
+use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
 

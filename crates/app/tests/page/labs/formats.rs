@@ -4,19 +4,19 @@ use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::formats::{Handout, parse_exercise};
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMessage;
-use slotlab_app::labs::view::lab_list::LabListing;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::link::{pack, pack_version};
 use slotlab_engine::timeline::{Recording, RecordingError};
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, ConsoleMessage, Message, PageMessage, ProjectMessage, UndoMessage,
 };
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::lab_store::LabListing;
 use std::path::Path;
 
 const RECORDING: &str = include_str!("../../../../../tests/stored/741d0831/recording-page.json");

@@ -2,12 +2,11 @@
 
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::labs::store::LabStoreMessage;
-use slotlab_app::simulation::ids::{LabId, RunRef};
 use slotlab_app::{Notice, Session};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::messages::lab_store::{LabId, LabStoreMessage, RunRef};
 use slotlab_ui_protocol::messages::{
     BrowserMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, SelectionMessage,
     UndoMessage,

@@ -3,7 +3,6 @@
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::labs::opening::Opening;
-use slotlab_app::labs::store::LabStoreMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::{ContainerIx, Latency};
@@ -17,6 +16,7 @@ use slotlab_engine::timeline::check::{MAX_ACTIONS, MAX_DAYS, MAX_SERVERS};
 use slotlab_engine::timeline::context::{MAX_BYTES, MAX_FILES};
 use slotlab_engine::timeline::link::{MAX_JSON_BYTES, URL_PREFIX};
 use slotlab_engine::timeline::{Recording, RecordingContext, RecordingError, Timeline};
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Page;
 use std::net::Ipv4Addr;

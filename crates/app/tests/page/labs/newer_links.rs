@@ -3,11 +3,11 @@
 use crate::browser::lessons;
 use slotlab_app::Session;
 use slotlab_app::backend::{Backend, HostMetrics};
-use slotlab_app::effects::BrowserState;
 use slotlab_app::formats::{Assignment, Handout};
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::timeline::Recording;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, Navigation, Request, ShareMessage};
 use slotlab_ui_protocol::page::{NarrationPace, Page};
 

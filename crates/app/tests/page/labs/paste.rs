@@ -2,15 +2,15 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_client_tools::compose::hosts::{self, Placement};
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::StoryOutcome;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::builder::HostMessage;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::messages::{
     Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage,
 };

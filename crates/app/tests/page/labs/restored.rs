@@ -5,20 +5,19 @@ use crate::labs::storage::released;
 use crate::view;
 use serde_json::Value;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMessage;
-use slotlab_app::lessons::LessonsMessage;
-use slotlab_app::simulation::ids::LabId;
-use slotlab_app::simulation::playback::view::timeline::TimelineView;
 use slotlab_client_tools::compose::Files;
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lab_store::{LabId, LabStoreMessage};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
     UndoMessage,
 };
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::learn::LinkState;
+use slotlab_ui_protocol::view::timeline::TimelineView;
 
 fn now(session: &Session) -> u64 {
     let run = session.run.as_ref().expect("it runs");

@@ -3,7 +3,6 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
 use slotlab_app::formats::{Assignment, Handout, parse_exercise};
 use slotlab_app::labs::sharing::view::qr;
 use slotlab_client_tools::compose;
@@ -15,6 +14,7 @@ use slotlab_engine::script::recording_error;
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::link::{URL_PREFIX, pack_version};
 use slotlab_engine::timeline::{Recording, RecordingContext, RecordingError};
+use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::storage::checksum;

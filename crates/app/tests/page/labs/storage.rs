@@ -3,12 +3,12 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::labs::store::LabStoreMessage;
-use slotlab_app::labs::view::lab_list::LabListing;
 use slotlab_client_tools::compose::Files;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message, ProjectMessage};
+use slotlab_ui_protocol::view::lab_store::LabListing;
 use std::collections::BTreeMap;
 
 /// A browser with the `localStorage` that Slotlab 0.1.0 wrote.

@@ -11,6 +11,7 @@ use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, OperationMessage, PlaybackMessage, SelectionMessage, UndoMessage,
 };
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
+use slotlab_ui_protocol::view::console::ConsoleLine;
 
 fn pass(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
@@ -64,8 +65,7 @@ fn the_run_without_the_kill_is_the_run_in_which_it_never_was() {
     assert!(!told.actions.iter().any(|(_, action)| matches!(action, Action::KillProcess(_))));
     session.update(ConsoleMessage::ShowTab(ConsoleTab::Cli));
     let console = view::of(&session).console;
-    let mut lines =
-        console.lines.iter().map(slotlab_app::simulation::console::view::ConsoleLine::text);
+    let mut lines = console.lines.iter().map(ConsoleLine::text);
     assert!(lines.any(|line| line == "set score 42"), "the command before it stays");
 }
 

@@ -7,14 +7,16 @@ use serde_json::Value;
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
 use slotlab_app::classroom::grading::Grading;
-use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage};
-use slotlab_app::effects::BrowserState;
-use slotlab_app::formats::{HandIn, LessonLine, parse_article_line, parse_exercise};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{HandIn, parse_article_line, parse_exercise};
+use slotlab_app::lessons::PartPhase;
 use slotlab_app::verify::verify_exercise;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, HandOutMessage,
+};
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, UndoMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 use slotlab_ui_protocol::view::lesson_controls::LessonControlsMessage;
@@ -287,8 +289,7 @@ fn a_teacher_copies_edits_assigns_and_grades_a_challenge() {
     )));
     let (classroom, _) = send(ClassroomMessage::Editor(ExerciseEditorMessage::Save));
     let (key, ..) = classroom.exercises.into_iter().find(|it| it.2).expect("the copy is chosen");
-    let (classroom, _) =
-        send(ClassroomMessage::HandOut(slotlab_app::classroom::HandOutMessage::Toggle(key)));
+    let (classroom, _) = send(ClassroomMessage::HandOut(HandOutMessage::Toggle(key)));
 
     let mut ada = Tab::student(&classroom.handout);
     assert_eq!(ada.run(&["mset {a}1 1 {a}2 2 {a}3 3"]), PartPhase::Solved);

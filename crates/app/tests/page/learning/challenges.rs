@@ -8,9 +8,10 @@ mod counts;
 use crate::lessons::answers::{answers, exercises};
 use crate::lessons::{built_in, is_challenge};
 use crate::parallel;
-use slotlab_app::formats::{Exercise, Lesson, LessonLine, parse_article_line};
+use slotlab_app::formats::{Exercise, Lesson, parse_article_line};
 use slotlab_app::verify::ExerciseRun;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 
 const DEFAULT_SEEDS: u64 = 1;
 

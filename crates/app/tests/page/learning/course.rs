@@ -13,13 +13,14 @@ mod stored_progress;
 use crate::browser::{Browser, lessons};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::formats::{ContentBlock, Course, Lesson, LessonLine, Task, bundle};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{ContentBlock, Course, Lesson, Task, bundle};
+use slotlab_app::lessons::PartPhase;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, Message, Navigation, PageMessage, ProjectMessage,

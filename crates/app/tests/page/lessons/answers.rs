@@ -4,9 +4,10 @@
 
 use super::{all, is_challenge};
 use crate::parallel;
-use slotlab_app::formats::{Exercise, Lesson, LessonLine, Task, parse_article_line};
+use slotlab_app::formats::{Exercise, Lesson, Task, parse_article_line};
 use slotlab_app::verify::ExerciseRun;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::checks::{CheckValue, Expression};
 
 pub(crate) struct Answer {

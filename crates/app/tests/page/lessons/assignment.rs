@@ -6,16 +6,17 @@ use crate::classroom::hand_ins::{does, grade_for, stage, student};
 use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
 use slotlab_app::formats::{Assignment, Handout, Submission, parse_exercise};
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::lessons::view::hand_in::ExerciseOffer;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage, ProjectMessage};
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::exercise::{ExerciseOffer, HandInView};
+use slotlab_ui_protocol::view::lesson_part::LessonPartView;
 
 const ONE_KEY: &str = "---
 title: One key
@@ -100,10 +101,10 @@ impl Student {
         })
         .collect()
     }
-    fn panel(&self) -> slotlab_app::lessons::view::lesson_panel::LessonPartView {
+    fn panel(&self) -> LessonPartView {
         view::of(&self.session).lesson_part.expect("an exercise is open")
     }
-    fn hand_in(&mut self) -> slotlab_app::lessons::view::hand_in::HandInView {
+    fn hand_in(&mut self) -> HandInView {
         self.press(AssignmentMessage::HandIn);
         view::of(&self.session).hand_in.expect("it is shown")
     }

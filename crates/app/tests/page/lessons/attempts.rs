@@ -7,8 +7,9 @@ use crate::labs::storage::{Tab, events};
 use crate::lessons::skipped::THREE_KEYS;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 use std::collections::BTreeSet;
 

@@ -8,11 +8,12 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::formats::{HandIn, Lesson, Task};
-use slotlab_app::lessons::view::lesson_panel::BlockView;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::lesson_part::BlockView;
 
 pub(super) const LESSONS: [&str; 3] = ["errors-after-failover", "frozen-master", "incr-twice"];
 

@@ -8,13 +8,14 @@ use crate::view;
 use serde_json::json;
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
-use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::classroom::grading::Grading;
-use slotlab_app::effects::BrowserState;
 use slotlab_app::formats::{HandIn, Lesson, bundle, hand_in};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::{Dialog, Page};
 

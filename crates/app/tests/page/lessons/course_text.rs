@@ -3,12 +3,13 @@
 use super::{all, begin, does, screen, stage};
 use crate::parallel;
 use slotlab_app::classroom::grading::Grading;
-use slotlab_app::effects::Effect;
 use slotlab_app::formats::{ContentBlock, HandIn, Lesson, Part, Task, fill};
-use slotlab_app::lessons::view::lesson_panel::BlockView;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::view::lesson_part::BlockView;
 use slotlab_ui_protocol::view::terms::{TERMS, Term};
 
 fn lesson(id: &str) -> Lesson {

@@ -3,12 +3,12 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::formats::drill::{Drill, Topic, templates};
+use slotlab_app::formats::drill::{Drill, templates};
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::lessons::drill::DrillMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::{Seed, Slot};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::drill::{DrillMessage, Topic};
 use slotlab_ui_protocol::page::Page;
 use std::collections::BTreeSet;
 

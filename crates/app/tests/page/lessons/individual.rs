@@ -3,9 +3,10 @@
 use super::built_in;
 use super::verifier::{messages, students, wanted};
 use crate::parallel;
-use slotlab_app::formats::{Lesson, LessonLine, Task, parse_article_line};
+use slotlab_app::formats::{Lesson, Task, parse_article_line};
 use slotlab_app::verify::{ExerciseRun, verify_exercise};
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 
 fn exercises() -> Vec<Lesson> {
     built_in(Lang::En).into_iter().filter(|it| it.id.starts_with("exercise-")).collect()

@@ -3,8 +3,9 @@
 use crate::browser::lessons;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::formats::{Lesson, parse_article_line};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, OperationMessage, UndoMessage};
 use slotlab_ui_protocol::view::lesson_input::{FieldView, LessonInputMessage, LessonInputView};
 use slotlab_what_if::checks::Expression;

@@ -4,7 +4,6 @@
 use crate::browser::Browser;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::view::first_steps::{StepStatus, StepsView};
 use slotlab_app::simulation::run::view::server_state::Members;
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::i18n::Lang;
@@ -14,6 +13,7 @@ use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage,
 };
 use slotlab_ui_protocol::view::card::CardAction;
+use slotlab_ui_protocol::view::steps::{StepStatus, StepsView};
 
 fn open(lab: &str) -> Session {
     let mut session = Browser::new().load();

@@ -33,11 +33,12 @@ use crate::browser::{Browser, lessons};
 use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::formats::{ContentBlock, Exercise, Lesson, LessonLine, Task, bundle};
-use slotlab_app::lessons::view::lesson_panel::{BlockView, LessonPartView, TaskView};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{ContentBlock, Exercise, Lesson, Task, bundle};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
+use slotlab_ui_protocol::view::lesson_part::{BlockView, LessonPartView, TaskView};
 
 /// The lessons that are the same for everybody. `individual` tests the others.
 fn all(lang: Lang) -> Vec<Lesson> {

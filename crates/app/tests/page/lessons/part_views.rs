@@ -8,8 +8,8 @@ use crate::classroom::hand_ins::student;
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::formats::Lesson;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PlaybackMessage};
 use slotlab_ui_protocol::page::StageKind;
 

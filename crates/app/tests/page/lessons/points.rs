@@ -7,15 +7,16 @@ use crate::view;
 use slotlab_app::classroom::gradebook::Grader;
 use slotlab_app::classroom::view::command_line::results::accept_outside;
 use slotlab_app::classroom::view::outside_work::outside_report;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_app::formats::{
-    Assignment, Handout, Lesson, LessonLine, Task, bundle, parse_article_line, parse_exercise,
+    Assignment, Handout, Lesson, Task, bundle, parse_article_line, parse_exercise,
 };
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, GradebookMessage, HandOutMessage,
+};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::teacher::Prompt;

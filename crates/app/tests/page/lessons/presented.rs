@@ -6,15 +6,15 @@ use crate::browser::{Browser, lessons};
 use crate::parallel;
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::classroom::ClassroomMessage;
 use slotlab_app::formats::{CUSTOM_ID, Lesson, bundle};
-use slotlab_app::lessons::view::lesson_panel::{
-    LessonPartView, PollChoice, TaskView, presentation,
-};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
+use slotlab_app::lessons::view::lesson_panel::presentation;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
+use slotlab_ui_protocol::view::lesson_part::{LessonPartView, PollChoice, TaskView};
 
 fn all() -> Vec<Lesson> {
     bundle(&lessons("en")).map(|(id, text)| Lesson::parse(id, text).expect("a lesson")).collect()

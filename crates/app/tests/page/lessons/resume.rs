@@ -9,11 +9,12 @@ use crate::browser::lessons;
 use serde_json::{Value, json};
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
-use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::formats::{HandIn, Task};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
 };

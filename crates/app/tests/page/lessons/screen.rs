@@ -5,11 +5,12 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, student};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::view::lesson_panel::TaskView;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
+use slotlab_ui_protocol::view::lesson_part::TaskView;
 use slotlab_what_if::checks::{CheckFunction, ExpressionType, TABLE};
 
 pub(super) fn exercise(lang: Lang, checks: &str) -> (Browser, Session) {

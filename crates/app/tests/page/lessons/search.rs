@@ -2,8 +2,8 @@
 
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 

@@ -4,8 +4,9 @@ use crate::browser::Browser;
 use crate::classroom::hand_ins::{does, stage, student};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::Dialog;
 

@@ -4,8 +4,9 @@ use super::stage;
 use crate::browser::Browser;
 use crate::classroom::hand_ins::does;
 use slotlab_app::Session;
-use slotlab_app::labs::store::LabStoreMessage;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 

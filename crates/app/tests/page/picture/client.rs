@@ -6,12 +6,11 @@ use super::geometry::faults;
 use crate::controls::pins::{self, pin, rows};
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::formats::LessonLine;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::application::ApplicationMessage;
 use slotlab_ui_protocol::messages::builder::BuildMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,
     ShareMessage,

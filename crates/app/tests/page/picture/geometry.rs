@@ -9,9 +9,6 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::picture::stage::view::client_sign;
-use slotlab_app::picture::stage::view::drawing::Stage;
-use slotlab_app::picture::stage::view::geometry::Point;
-use slotlab_app::picture::stage::view::label_layout::Area;
 use slotlab_app::picture::stage::view::layout::Layout;
 use slotlab_app::picture::stage::view::scene::Scene;
 use slotlab_app::simulation::run::forecast::FutureRole;
@@ -19,7 +16,6 @@ use slotlab_app::simulation::run::view::blocked_links::BlockedLinks;
 use slotlab_app::simulation::run::view::server_state::{
     Candidate, Member, Members, NodeTable, NodeTableEntry, ProcessState,
 };
-use slotlab_app::text_width::{Typeface, width};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Epoch;
 use slotlab_common::model::message::Flags;
@@ -29,6 +25,10 @@ use slotlab_engine::sim::availability::{NoReplyReason, SlotAvailability, SlotSpa
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::labels::{Area, Label};
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Stage;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 use std::sync::Arc;
 
 /// The window sizes, from the smallest embedded frame to a wall display.
@@ -261,7 +261,7 @@ fn keys() -> Vec<(String, u16)> {
 
 /// Every text of the diagram with the areas that it covers.
 fn texts(stage: &Stage) -> Vec<(String, Vec<Area>)> {
-    let label = |label: &slotlab_app::picture::stage::view::label_layout::Label| {
+    let label = |label: &Label| {
         let lines: Vec<&str> = label.lines.iter().map(|line| line.text.as_str()).collect();
         (lines.join(" / "), vec![label.area])
     };

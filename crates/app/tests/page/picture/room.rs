@@ -2,8 +2,7 @@
 
 use crate::controls::pins::pin;
 use crate::tab::{Tab, assert_has};
-use slotlab_app::formats::LessonLine;
-use slotlab_app::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::page::StageKind;
 use slotlab_ui_protocol::view::bar::{BarMessage, ControlTab};

@@ -2,20 +2,20 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::lessons::LessonsMessage;
-use slotlab_app::picture::stage::view::drawing::Stage;
-use slotlab_app::picture::stage::view::geometry::Point;
-use slotlab_app::picture::stage::view::node::Disc;
-use slotlab_app::simulation::partition::{CutDirection, PartitionEffect};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, PartitionMessage};
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage, SelectionMessage,
 };
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::phase::StoryPhase;
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Stage;
 
 fn seek(session: &mut Session, seconds: u64) {
     let start = session.run.as_ref().expect("it runs").start();
@@ -339,9 +339,5 @@ fn a_replica_that_joins_or_migrates_stands_beside_its_master() {
     session.lessons.active = None;
     assert_eq!(spares(&session), [Some("7002"), Some("7001")]);
     let marks = view::of(&session).timeline.marks;
-    assert!(
-        marks.iter().any(|mark| mark.phase
-            == slotlab_app::simulation::narration::chapter_symbols::StoryPhase::Migrated),
-        "{marks:?}"
-    );
+    assert!(marks.iter().any(|mark| mark.phase == StoryPhase::Migrated), "{marks:?}");
 }

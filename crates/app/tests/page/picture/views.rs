@@ -4,8 +4,8 @@ mod drawings;
 mod requests;
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, HostMessage};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, Message, Navigation, OperationMessage, PageMessage, ProjectMessage,
     SelectionMessage,

@@ -15,11 +15,7 @@ use crate::view;
 use serde_json::{Value, json};
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
-use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::formats::HandIn;
-use slotlab_app::labs::sharing::embed_options::EmbedMessage;
-use slotlab_app::lessons::LessonsMessage;
-use slotlab_app::view::embed_snippets::{Snippet, SnippetPreparation};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::application::ApplicationSpec;
 use slotlab_common::primitives::Millis;
@@ -27,10 +23,14 @@ use slotlab_engine::node::commands;
 use slotlab_engine::script::{DIRECTIVES, Directive};
 use slotlab_engine::sim::{Action, Application, Place, PlaceSet};
 use slotlab_ui_protocol::article::{Article, Control};
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
+use slotlab_ui_protocol::messages::embedding::EmbedMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
 };
 use slotlab_ui_protocol::page::{Dialog, Page, Panel};
+use slotlab_ui_protocol::view::article::{Snippet, SnippetPreparation};
 use std::collections::BTreeMap;
 
 /// A session as embedded in an article, with `pairs` as the query parameters after `?embed`.

@@ -2,9 +2,10 @@
 
 use slotlab_app::backend::Backend;
 use slotlab_app::backend::HostMetrics;
-use slotlab_app::effects::{BrowserState, Effect};
 use slotlab_app::view;
 use slotlab_app::{Notice, Session};
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
+use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, Request,
     SelectionMessage, ShareMessage, UndoMessage,
@@ -217,10 +218,7 @@ fn marks_that_are_made_within_one_frame_are_shown() {
     use crate::classroom::hand_ins::{BACK, hand_in};
     let mut browser = crate::browser::Browser::new();
     let mut session = browser.load();
-    browser.send(
-        &mut session,
-        Message::Classroom(slotlab_app::classroom::ClassroomMessage::ImportText(BACK.into())),
-    );
+    browser.send(&mut session, Message::Classroom(ClassroomMessage::ImportText(BACK.into())));
     let link = Some(hand_in("Ada", slotlab_common::i18n::Lang::En, &[], 1).to_text());
     let (mut engine, _) = start(BrowserState {
         local_storage: browser.always.clone(),

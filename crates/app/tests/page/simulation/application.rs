@@ -3,10 +3,10 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_client_tools::client::Preset;
 use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::application::ApplicationMessage;
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage,

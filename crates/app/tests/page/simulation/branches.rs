@@ -3,11 +3,11 @@
 use crate::view::{self, View};
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::simulation::narration::chapter_symbols::StoryPhase;
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::BranchId;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
+use slotlab_ui_protocol::view::phase::StoryPhase;
 
 /// Seeks to this many simulated seconds after the start.
 fn seek(session: &mut Session, seconds: u64) {

@@ -2,15 +2,17 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
-use slotlab_app::labs::editor::{Editor, FileChange};
-use slotlab_app::labs::pasted_cluster::PasteMessage;
+use slotlab_app::labs::editor::Editor;
 use slotlab_app::labs::view::sidebar;
-use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
+use slotlab_common::i18n::seconds;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::Action;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::console::PromptKey;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, PageMessage, PlaybackMessage, ProjectMessage, UndoMessage,
 };
@@ -160,10 +162,7 @@ fn runs_in_which_the_same_was_typed_are_told_apart_by_the_moment() {
     say(&mut session, "get score");
     let at = look_back(&mut session);
     say(&mut session, "get score");
-    let at = slotlab_app::simulation::playback::view::time_format::seconds(
-        session.run.as_ref().expect("it runs").zero(),
-        at,
-    );
+    let at = seconds(session.run.as_ref().expect("it runs").zero(), at);
     let names = run_names(&session);
     assert_eq!(names[1], format!("Run 2 ({at} s): You typed get score"));
     assert!(names[0].starts_with("Run 1 (") && !names[0].contains(&at), "{names:?}");

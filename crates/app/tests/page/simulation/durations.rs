@@ -1,9 +1,10 @@
 //! Client options, directives, limits and lessons share one syntax for durations.
 
-use slotlab_app::formats::{LessonLine, parse_article_line};
+use slotlab_app::formats::parse_article_line;
 use slotlab_client_tools::client::{ClientConfig, OptionKind};
 use slotlab_common::primitives::Millis;
 use slotlab_engine::script::parse_application;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::analysis::Thresholds;
 
 fn read_everywhere(text: &str) -> [Option<Millis>; 4] {

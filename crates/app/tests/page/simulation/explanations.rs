@@ -3,8 +3,8 @@
 use crate::browser::Browser;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::why::{ERRORS, Question, has_explanation};
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,

@@ -3,9 +3,9 @@
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::simulation::console::view::TextStyle;
 use slotlab_ui_protocol::messages::{ConsoleMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::{ConsoleTab, Page};
+use slotlab_ui_protocol::view::console::TextStyle;
 
 /// The tutorial's cluster, a while after it was made.
 fn session() -> Session {

@@ -1,11 +1,11 @@
 //! Tests replaying a run with one thing changed, such as a client option or the node timeout.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_common::model::Profile;
 use slotlab_engine::script::fingerprint;
 use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::application::{ApplicationMessage, ReplayMessage};
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::{
     Message, Navigation, PlaybackMessage, ProjectMessage, UndoMessage,
 };

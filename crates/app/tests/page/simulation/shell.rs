@@ -3,9 +3,9 @@
 use crate::view;
 use slotlab_app::Session;
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::simulation::console::input::PromptKey;
 use slotlab_client_tools::compose::Files;
 use slotlab_engine::sim::{Action, PlaceSet};
+use slotlab_ui_protocol::messages::console::PromptKey;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, OperationMessage, PlaybackMessage, ShareMessage, UndoMessage,
 };

@@ -3,7 +3,6 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_app::labs::editor::Editor;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
@@ -11,6 +10,7 @@ use slotlab_common::model::ContainerIx;
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_engine::sim::{Action, PlaceSet, Rule, RuleEffect};
 use slotlab_engine::story::narrator::Narrator;
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage, PlaybackMessage};
 use slotlab_ui_protocol::page::Page;
 use std::collections::BTreeSet;

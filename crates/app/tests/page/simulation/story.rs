@@ -8,11 +8,11 @@ use crate::view;
 use slotlab_app::Session;
 use slotlab_app::inspect;
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::view::summary_card::StoryCard;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Action, PlaceSet};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PlaybackMessage, UndoMessage};
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::story_card::StoryCard;
 
 /// The tutorial's cluster, formed and synchronized.
 fn tutorial() -> Session {

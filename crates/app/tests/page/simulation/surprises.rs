@@ -1,9 +1,8 @@
 //! The remark below a reply that a single server would not give, and its "Why?".
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::formats::LessonLine;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::why::Question;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, PageMessage};
 use slotlab_ui_protocol::page::ConsoleTab;

@@ -5,10 +5,10 @@
 //! be reviewed line by line. `TRANSCRIPTS=FOLDER` replays other files.
 
 use crate::tab::Tab;
-use slotlab_app::labs::editor::FileChange;
 use slotlab_common::model::files::Upload;
 use slotlab_engine::sim::EntryKind;
 use slotlab_ui_protocol::messages::console::PromptKey;
+use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{ConsoleMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
 use std::path::{Path, PathBuf};

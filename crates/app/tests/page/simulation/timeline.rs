@@ -2,10 +2,7 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::effects::Effect;
 use slotlab_app::labs::editor::Editor;
-use slotlab_app::simulation::playback::view::timeline::marks::DisruptionKind;
-use slotlab_app::simulation::playback::zoom::Zoom;
 use slotlab_engine::sim::Action;
 use slotlab_engine::story::ChapterKind;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
@@ -14,6 +11,10 @@ use slotlab_ui_protocol::page::Page;
 use slotlab_ui_protocol::view::card::{Block, CardKind};
 
 use slotlab_common::primitives::{Millis, Time};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::zoom::Zoom;
+use slotlab_ui_protocol::view::marks::DisruptionKind;
+use slotlab_ui_protocol::view::transport::speed_text;
 
 /// The tutorial's cluster at 20 s; 7001 is killed then.
 pub(crate) fn failure() -> Session {
@@ -195,13 +196,7 @@ fn a_chosen_speed_is_kept_for_the_next_visit() {
     session.update(PlaybackMessage::SetSpeed(PlaybackSpeed::Fixed(0)));
     let kept = Effect::SetPreference { key: "speed".into(), value: "1/10000".into() };
     assert!(session.take_effects().contains(&kept));
-    assert_eq!(
-        slotlab_app::simulation::playback::view::buttons::speed_text(
-            session.page.lang,
-            session.playback.speed
-        ),
-        "0.0001×"
-    );
+    assert_eq!(speed_text(session.page.lang, session.playback.speed), "0.0001×");
 }
 
 #[test]

@@ -3,14 +3,14 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::effects::BrowserState;
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::Profile::{self, Redis70, Redis74, Redis88, Valkey91};
 use slotlab_engine::script::fingerprint;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, Navigation, PageMessage, ProjectMessage, ShareMessage, UndoMessage,
 };

@@ -10,12 +10,12 @@ use crate::browser::Browser;
 use crate::layout::Layout;
 use crate::tab::{Tab, assert_has};
 use crate::view;
-use slotlab_app::formats::LessonLine;
-use slotlab_app::labs::pasted_cluster::PasteMessage;
 use slotlab_app::labs::sharing::view::share_dialog;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::script::fingerprint;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
+use slotlab_ui_protocol::messages::paste::PasteMessage;
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::messages::{
     Message, Navigation, PageMessage, ProjectMessage, SelectionMessage, ShareMessage,

@@ -7,11 +7,12 @@
 use crate::world::Simulation;
 use crate::world::commands::{CommandReply, error};
 use slotlab_app::simulation::console::shell::command::{
-    ConsoleCommand, DockerTool, is_shell_command, of_words,
+    ConsoleCommand, is_shell_command, of_words,
 };
 use slotlab_app::simulation::console::shell::direct::docker_call;
 use slotlab_common::primitives::Reply;
 use slotlab_common::primitives::quote::for_shell;
+use slotlab_engine::sim::terminal::docker::args::DockerTool;
 use slotlab_engine::sim::terminal::docker::lifecycle::plan;
 use slotlab_engine::sim::{Action, ClientId, Place};
 

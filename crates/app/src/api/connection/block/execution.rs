@@ -14,7 +14,6 @@ use crate::session::block_command::{
     connection_error, enforce_log_limit, enter, is_stopped_with_its_client, is_unknown_node,
     lost_server, skip_narration, type_command, unconnected_server,
 };
-use crate::simulation::console::input::PromptKey;
 use crate::simulation::console::pasted_lines::{Command, Recipient};
 use crate::simulation::console::queue::{Blocker, is_question, unfinished_work};
 use crate::simulation::console::terminal::Foreground;
@@ -23,6 +22,7 @@ use crate::simulation::run::Run;
 use slotlab_common::i18n;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::ClientId;
+use slotlab_ui_protocol::messages::console::PromptKey;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message};
 use std::ops::Range;
 

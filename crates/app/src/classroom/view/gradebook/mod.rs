@@ -13,7 +13,6 @@ pub use crate::classroom::roster_upload::{FeedbackTarget, missing_exercises, upl
 pub use feedback::wrong_answers_text;
 pub use input_report::input_summary;
 pub use roster_messages::{roster_errors, roster_report};
-pub use slotlab_ui_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 pub(crate) use submitters::prompts;
 
 use super::results::hand_in_error_text;
@@ -26,6 +25,7 @@ use crate::classroom::roster_upload::UploadPlan;
 use crate::classroom::roster_upload::cells::CellOutcome;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_common::primitives::order::Gather;
+use slotlab_ui_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 use slotlab_what_if::table_text::{aligned, csv_of};
 use std::collections::{BTreeMap, BTreeSet};
 use submitters::SubmissionNotes;

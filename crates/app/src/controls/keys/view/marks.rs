@@ -2,14 +2,13 @@
 
 use crate::Session;
 use crate::numbers::count_args;
-use crate::simulation::playback::view::time_format::seconds;
-use crate::text_width::{Typeface, width};
-use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, seconds, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::{Action, Entry, EntryKind};
 use slotlab_ui_protocol::view::action_marks::ActionMark;
 use slotlab_ui_protocol::view::timeline::TimelineView;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The least distance between two marks, and between a label and a number of the axis, in pixels.
 const MIN_DISTANCE: f64 = 24.0;

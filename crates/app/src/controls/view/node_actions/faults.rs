@@ -3,12 +3,13 @@
 
 use super::{NodeActionBuilder, new_address};
 use crate::controls::network_commands;
-use crate::simulation::partition::{CutDirection, NetworkPartition, PartitionEffect, Scope};
+use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::view::server_state::ProcessState;
 use slotlab_common::i18n::word;
 use slotlab_common::model::fault::{CLOCK_JUMP_MS, REPLICATION_DELAY_US};
 use slotlab_engine::sim::{Rule, RuleEffect};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::partition::{CutDirection, PartitionEffect, Scope};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::failures_panel::{FailuresMessage, FaultKind};
 

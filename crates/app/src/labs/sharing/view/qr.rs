@@ -1,9 +1,8 @@
 //! Renders a URL as a QR code, so that an audience can open a projected link on their phones.
 
-pub use slotlab_ui_protocol::view::qr::QrCodeView;
-
 use qrcodegen::{QrCode, QrCodeEcc};
 use slotlab_common::i18n::{Lang, text};
+use slotlab_ui_protocol::view::qr::QrCodeView;
 use std::fmt::Write;
 
 /// The maximum URL length. Longer ones make modules too small to scan from the back of a room.

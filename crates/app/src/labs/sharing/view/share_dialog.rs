@@ -1,25 +1,23 @@
 //! Builds the view data for the share dialog, the progress of opening a recording, and the card of a shared run.
 
-pub use slotlab_ui_protocol::view::share::{OpeningView, Share, SharedRunCard};
-
 pub use crate::links::length_warning;
 
 use crate::Session;
 use crate::address::Audience;
 use crate::labs::opening::Opening;
 use crate::labs::sharing::shared_run::SharedRun;
-use crate::labs::store::LabStoreMessage;
 use crate::links;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use slotlab_client_tools::compose::labs::LABS;
-use slotlab_common::i18n::{Lang, text, word};
+use slotlab_common::i18n::{Lang, seconds, text, word};
 use slotlab_engine::script;
 use slotlab_engine::timeline::link::MAX_LINK_LEN;
 use slotlab_ui_protocol::links::with_short_query;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lab::EMPTY_LAB;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::page::Topic;
+use slotlab_ui_protocol::view::share::{OpeningView, Share, SharedRunCard};
 
 /// The maximum number of a student's actions that are listed beside their run.
 const MAX_ACTIONS: usize = 4;

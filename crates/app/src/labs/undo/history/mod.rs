@@ -11,11 +11,11 @@ use super::user_action::UserAction;
 use crate::controls::slot_migration::CompletedMigration;
 use crate::labs::editor::EditorSnapshot;
 use crate::labs::storage::lab_format::Lab;
-use crate::simulation::ids::{LabId, RunRef};
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_switch::RunMark;
 use serde::{Deserialize, Serialize};
 use slotlab_engine::timeline::BranchId;
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
 
 /// A state change that undoes or redoes a step.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -5,8 +5,8 @@
 
 use super::{UndoHistory, UndoStep};
 use crate::labs::undo::user_action::UserAction;
-use crate::simulation::ids::LabId;
 use slotlab_engine::timeline::link::{pack_version, unpack_version};
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use std::collections::BTreeMap;
 
 /// The size limit for saved steps, in bytes before packing. The oldest steps are dropped.

@@ -2,11 +2,12 @@
 
 use crate::formats::data_line::DataLine;
 use crate::formats::node_line::NodeLine;
-use crate::formats::{ClientLine, EXPORT_LINE, LessonLine, TEST_LINE, design_blocks, what_if_tool};
+use crate::formats::{ClientLine, EXPORT_LINE, TEST_LINE, design_blocks, what_if_tool};
 use crate::learning::flow::{course_steps, design, input, node_line, stage};
 use crate::lessons::handler::PART_START_GAP;
 use crate::{Notice, Session};
 use slotlab_common::i18n::word;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::messages::what_if::WhatIfMessage;
 use slotlab_ui_protocol::messages::{OperationMessage, ShareMessage};
 use slotlab_ui_protocol::page::Topic;

@@ -1,9 +1,9 @@
 //! Runs the actions of a prediction once the learner has guessed, or skips them.
 
 use crate::Session;
-use crate::effects::Effect;
 use crate::formats::Task;
 use crate::lessons::{PartPhase, PredictionRun, with_check_context};
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::speed::PlaybackSpeed;
 use slotlab_what_if::checks::CheckContext;
 

@@ -2,15 +2,15 @@
 //! and repeated up to that point.
 
 use crate::Session;
-use crate::effects::Effect;
-use crate::formats::LessonLine;
 use crate::learning::flow::{design, input};
+use crate::lessons::PartPhase;
 use crate::lessons::handler::{PART_START_GAP, REPLY_US};
 use crate::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::lessons::presentation::saved::Cursor;
-use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::PlaybackMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::page::Topic;
 
 /// How long a solution may take to reach its goals after its last line.

@@ -5,11 +5,12 @@ use crate::formats::challenge::Challenge;
 use crate::formats::course::CourseStep;
 use crate::formats::{Lesson, Task, editions};
 use crate::learning::challenges::view::with_score;
-use crate::lessons::{ActiveLesson, LessonsMessage};
+use crate::lessons::ActiveLesson;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::course::CourseMessage;
 use slotlab_ui_protocol::messages::drill::{DrillMessage, Topic};
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::view::learn::{LearnLink, LinkState};
 use slotlab_ui_protocol::view::rich::Rich;
 

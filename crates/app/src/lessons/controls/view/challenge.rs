@@ -3,12 +3,12 @@
 use crate::Session;
 use crate::formats::score::Score;
 use crate::formats::{Lesson, Part, Task};
-use crate::lessons::LessonsMessage;
 use crate::lessons::view::lesson_panel::interpolate;
 use crate::lessons::view::steps;
 use crate::numbers::with_separators;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::view::lesson_controls::{ChallengeHeading, ScoreView};
 use slotlab_ui_protocol::view::rich::Rich;
 use std::cmp::Ordering;

@@ -2,7 +2,6 @@
 
 use crate::Session;
 use crate::controls::network_commands;
-use crate::formats::LessonLine;
 use crate::formats::data_line::DataLine;
 use crate::formats::node_line::NodeLine;
 use crate::labs::undo::history::Transition;
@@ -12,6 +11,7 @@ use slotlab_client_tools::key_set::display_name;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_engine::script::ScriptRequest;
 use slotlab_engine::sim::{Action, Place};
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 
 /// The maximum number of commands shown. Moving many slots only repeats the same few.
 const MAX_COMMANDS: usize = 6;

@@ -5,7 +5,6 @@ use crate::Session;
 use crate::controls::hashing::view::Owners;
 use crate::controls::keys::actions;
 use crate::controls::keys::view::{preview_text, result_text, route};
-use crate::formats::LessonLine;
 use crate::formats::data_line::DataLine;
 use crate::formats::input::{FieldKind, FieldValue};
 use crate::formats::part_view::Detail;
@@ -15,6 +14,7 @@ use slotlab_client_tools::workload::keys::adding::AddProgress;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_engine::sim::history::{Attempt, ClientKind, Operation, Response};
 use slotlab_engine::sim::{ClientId, EntryKind};
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::view::lesson_input::{Exchange, FieldView, FormRow, LessonInputView};
 
 const MAX_EXCHANGES: usize = 3;

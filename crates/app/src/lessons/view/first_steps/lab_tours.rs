@@ -1,9 +1,8 @@
 //! Builds the view of a built-in lab's tour: an explanation of the current state, the next step, and the button that
 //! performs it.
 
-use super::{Button, Step, StepStatus, StepsView, step_label};
+use super::{Button, step_label};
 use crate::Session;
-use crate::labs::editor::FileChange;
 use crate::lessons::lab_tours;
 use crate::lessons::lab_tours::{Goal, Tour};
 use crate::simulation::console::shell::suggest;
@@ -15,8 +14,10 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::Action;
 use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, ProjectMessage};
 use slotlab_ui_protocol::view::rich;
+use slotlab_ui_protocol::view::steps::{Step, StepStatus, StepsView};
 
 /// The command for the step that writes a key. Its slot, 5176, belongs to the first master in a cluster of three.
 const WRITE: &str = "set score 42";

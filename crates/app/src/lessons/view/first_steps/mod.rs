@@ -3,7 +3,6 @@
 mod lab_tours;
 
 use slotlab_ui_protocol::view::button::Button;
-pub use slotlab_ui_protocol::view::steps::{Step, StepStatus, StepsView};
 
 use crate::Session;
 use crate::controls::keys::{DEFAULT_PATTERN, actions};
@@ -17,6 +16,7 @@ use slotlab_engine::sim::Action;
 use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
 use slotlab_ui_protocol::view::rich::{self, Rich};
+use slotlab_ui_protocol::view::steps::{Step, StepStatus, StepsView};
 use std::cmp::Ordering;
 
 const TITLES: [&str; 3] = ["step-add", "step-kill", "step-see"];

@@ -6,19 +6,15 @@
 mod demonstration;
 mod occurrences;
 
-pub use slotlab_ui_protocol::view::terms::{
-    TERMS, Term, TermCard, find, result_count_text, search,
-};
-
 use crate::Session;
 use crate::simulation::narration::view::narrator::with_narrator;
-use crate::simulation::playback::view::time_format::seconds;
 pub(crate) use demonstration::Demonstration;
 use occurrences::{is_output_with, is_server_event};
-use slotlab_common::i18n::{text, word};
+use slotlab_common::i18n::{seconds, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_engine::sim::Entry;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::terms::{TERMS, Term, TermCard, find, result_count_text, search};
 
 /// How to find a term in the log, and how to demonstrate it otherwise.
 struct TermExample {
@@ -277,7 +273,8 @@ fn example_button(session: &Session, term: &Term) -> Option<(String, Message)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{EXAMPLES, TERMS};
+    use super::EXAMPLES;
+    use slotlab_ui_protocol::view::terms::TERMS;
 
     #[test]
     fn every_term_can_be_seen() {

@@ -2,9 +2,10 @@
 
 use super::{Button, PanelBuilder, checks};
 use crate::formats::{ContentBlock, Exercise, Task};
+use crate::lessons::PartPhase;
 use crate::lessons::view::{assignment, steps};
-use crate::lessons::{LessonsMessage, PartPhase};
 use slotlab_common::i18n::text;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
 

@@ -1,11 +1,12 @@
 //! Client libraries in a lesson: the labels of their buttons, and their settings as code to copy.
 
 use crate::Session;
-use crate::formats::{ClientLine, LessonLine};
+use crate::formats::ClientLine;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_client_tools::client::snippet::snippets;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_engine::sim::Place;
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_ui_protocol::messages::{Message, ShareMessage};
 use slotlab_ui_protocol::view::lesson_part::BlockView;
 use slotlab_ui_protocol::view::rich::Rich;

@@ -13,23 +13,20 @@ mod questions;
 pub(crate) mod screen;
 
 use slotlab_ui_protocol::view::button::Button;
-pub use slotlab_ui_protocol::view::lesson_part::{
-    CheckView, Hint, LessonPartView, PartMark, TaskView,
-};
-
-pub use moments::MomentLink;
-pub use presentation::PollChoice;
-pub use prose::BlockView;
 
 use crate::Session;
 use crate::formats::node_line::NodeLine;
 use crate::formats::part_view::Detail;
 use crate::formats::what_if_tool;
-use crate::formats::{CHAPTERS, ClientLine, Exercise, Lesson, LessonLine, Part, Task};
-use crate::lessons::{ActiveLesson, LessonsMessage, PartPhase, ValuesAt};
+use crate::formats::{CHAPTERS, ClientLine, Exercise, Lesson, Part, Task};
+use crate::lessons::{ActiveLesson, PartPhase, ValuesAt};
 use prose::Prose;
 use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
+use slotlab_ui_protocol::view::lesson_part::{
+    BlockView, CheckView, Hint, LessonPartView, MomentLink, PartMark, PollChoice, TaskView,
+};
 use slotlab_ui_protocol::view::rich::Rich;
 
 /// Builds the panel, if a lesson is open.

@@ -1,8 +1,6 @@
 //! Builds the list of moments that explains the outcome of a prediction. Each moment is a link that seeks to its time.
 
-pub use slotlab_ui_protocol::view::lesson_part::MomentLink;
-
-use super::{BlockView, Rich, TaskView};
+use super::Rich;
 use crate::Session;
 use crate::lessons::PredictionRun;
 use crate::lessons::moments::{self, RunMoment};
@@ -13,6 +11,7 @@ use crate::simulation::playback::view::time_format::row;
 use slotlab_common::primitives::Time;
 use slotlab_engine::diagnosis::DiagnosisFormatter;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
+use slotlab_ui_protocol::view::lesson_part::{BlockView, MomentLink, TaskView};
 
 /// Returns the moments of a prediction's run, and the reason why the cluster stays down, if it does.
 pub(super) fn draw(session: &Session, prediction: &PredictionRun) -> (Vec<MomentLink>, String) {

@@ -1,12 +1,10 @@
 //! Adapts the lesson panel for presenting. It shows one item at a time, so that large text fits and nothing is revealed
 //! early.
 
-pub use slotlab_ui_protocol::view::lesson_part::PollChoice;
-
-use super::{BlockView, Button, LessonPartView, PanelBuilder, TaskView, moments, prose};
+use super::{Button, PanelBuilder, moments, prose};
 use crate::Session;
 use crate::formats::data_line::DataLine;
-use crate::formats::{Exercise, LessonLine, Prediction, TEST_LINE, Task, design_blocks};
+use crate::formats::{Exercise, Prediction, TEST_LINE, Task, design_blocks};
 use crate::lessons::controls::view::command as real_commands;
 use crate::lessons::design::view::board;
 use crate::lessons::input::view::submit_label;
@@ -14,12 +12,14 @@ use crate::lessons::presentation::Presentation;
 use crate::lessons::presentation::press::{Press, Reveal, is_wait};
 use crate::lessons::presentation::saved::{Cursor, Round};
 use crate::lessons::view::slides;
-use crate::lessons::{LessonsMessage, PartPhase, Presented};
+use crate::lessons::{PartPhase, Presented};
 use slotlab_client_tools::key_set::display_name;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_common::model::key_workload::Traffic;
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
+use slotlab_ui_protocol::view::lesson_part::{BlockView, LessonPartView, PollChoice, TaskView};
 use slotlab_ui_protocol::view::rich::{Rich, RichPiece};
 use slotlab_what_if::design::Design;
 

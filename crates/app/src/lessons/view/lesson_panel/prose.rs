@@ -1,18 +1,18 @@
 //! Renders a lesson's paragraphs, buttons, output blocks and follow-up questions, filling in values from the run.
 
-pub use slotlab_ui_protocol::view::lesson_part::BlockView;
-
 use crate::Session;
 use crate::formats::part_view::Control;
-use crate::formats::{ClientLine, ContentBlock, LessonLine, WhyQuestion};
+use crate::formats::{ClientLine, ContentBlock, WhyQuestion};
+use crate::lessons::ValuesAt;
 use crate::lessons::input::view::submit_label;
 use crate::lessons::output::matching_lines;
 use crate::lessons::query::LessonState;
-use crate::lessons::{LessonsMessage, ValuesAt};
 use crate::simulation::console::view::partial_output;
 use slotlab_common::i18n::text;
 use slotlab_engine::sim::{Action, EntryKind};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
+use slotlab_ui_protocol::view::lesson_part::BlockView;
 use slotlab_ui_protocol::view::rich::Rich;
 use slotlab_what_if::checks::Expression;
 

@@ -1,6 +1,6 @@
 //! The fields of a part's graded questions, and their answers in the solution.
 
-use super::{BlockView, PanelBuilder};
+use super::PanelBuilder;
 use crate::formats::ExpectedAnswer;
 use crate::formats::answer_log::MAX_ANSWER_CHARS;
 use crate::formats::question::key::{AnswerKey, AnswerKind};
@@ -8,6 +8,7 @@ use crate::formats::question::words::UnclearAnswer;
 use crate::lessons::answers::QuestionState;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::view::lesson::AnswerField;
+use slotlab_ui_protocol::view::lesson_part::BlockView;
 
 impl PanelBuilder<'_> {
     pub(super) fn answer_fields(&self) -> Vec<AnswerField> {

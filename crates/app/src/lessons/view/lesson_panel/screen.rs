@@ -1,20 +1,22 @@
 //! Decides which controls and keyboard shortcuts a lesson step offers: only those that its part declares.
 
-use super::{Button, LessonPartView, MomentLink, PanelBuilder, TaskView};
+use super::{Button, PanelBuilder};
 use crate::Session;
 use crate::formats::Task;
 use crate::formats::part_view::Control;
+use crate::lessons::PartPhase;
 use crate::lessons::view::steps;
-use crate::lessons::{LessonsMessage, PartPhase};
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::narration::view::chapter_text;
 use slotlab_common::i18n::text;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     Message, Navigation, OperationMessage, PageMessage, PlaybackMessage,
 };
 use slotlab_ui_protocol::page::Panel;
 use slotlab_ui_protocol::view::lesson::{AnsweredQuestion, LessonScreenView};
+use slotlab_ui_protocol::view::lesson_part::{LessonPartView, MomentLink, TaskView};
 
 /// The number of moments that fit below the picture.
 const MAX_MOMENTS: usize = 4;

@@ -5,11 +5,12 @@ use super::canvas::{MARGIN, MAX_DETAILED_NODES, NodeMark, at, label, line, round
 use super::failure_timeline;
 use super::live::LiveCluster;
 use crate::simulation::run::view::server_state::NodeTableEntry;
-use crate::text_width::{Typeface, fit};
+use crate::text_width::fit;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table};
 use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::Typeface;
 
 const HEADER_HEIGHT: f64 = 28.0;
 const DISC: f64 = 26.0;

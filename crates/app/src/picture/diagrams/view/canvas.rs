@@ -1,10 +1,11 @@
 //! Building blocks of the diagrams. All lengths are in pixels.
 
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Table, Target};
 use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// With more nodes, a view shows groups instead of single nodes.
 pub(crate) const MAX_DETAILED_NODES: usize = 30;

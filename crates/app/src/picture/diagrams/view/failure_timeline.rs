@@ -4,12 +4,13 @@
 use super::canvas::{MARGIN, at, label, rounded};
 use super::live::LiveCluster;
 use crate::simulation::run::log_index::until;
-use crate::text_width::{Typeface, fit};
+use crate::text_width::fit;
 use slotlab_common::i18n::{moment, text};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::{NodeId, Time};
 use slotlab_engine::sim::EntryKind;
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::width::Typeface;
 
 const ROW: f64 = 22.0;
 /// The maximum number of log entries searched per node.

@@ -10,11 +10,12 @@ use crate::lessons::PartPhase;
 use crate::picture::diagrams::part_picture::typed_keys;
 use crate::picture::stage::view::slot_labels;
 use crate::simulation::requests::text::{argument, short};
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::slot::{checksum, hash_tag};
 use slotlab_ui_protocol::view::diagram::{Diagram, Target};
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The width of the steps beside the ring, and their height above it. In pixels.
 const COLUMN: f64 = 200.0;

@@ -4,11 +4,12 @@
 use super::canvas::{Frame, MARGIN, NodeMark, arrow, at, button, label, line, pill, rounded};
 use super::grid::{Grid, GridHost, GridNode, Link};
 use crate::lessons::design::view::host_layout::{HostLayout, Place, is_compact};
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::i18n::{Lang, text, word};
 use slotlab_ui_protocol::view::design::LabelSide;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 const GAP: f64 = 10.0;
 /// The height of a host's name, and of a zone's.

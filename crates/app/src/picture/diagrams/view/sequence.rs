@@ -8,7 +8,7 @@ use super::events::{self, Row, message, node_of};
 use super::live::LiveCluster;
 use super::migration_rows::{self, MigrationRow};
 use crate::simulation::narration::view::log_sentence;
-use crate::text_width::{Typeface, fit};
+use crate::text_width::fit;
 use slotlab_common::i18n::{seconds, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::message::MessageKind;
@@ -19,6 +19,7 @@ use slotlab_engine::sim::{EntryId, PacketKind, Place};
 use slotlab_ui_protocol::messages::{Message, Navigation, PlaybackMessage};
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
+use slotlab_ui_protocol::view::width::Typeface;
 
 const HEADER: f64 = 40.0;
 const DISC: f64 = 26.0;

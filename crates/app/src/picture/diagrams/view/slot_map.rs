@@ -2,10 +2,11 @@
 
 use super::canvas::{Frame, MARGIN, NodeMark, at, label, pill, rect_path, rounded};
 use crate::numbers::with_separators;
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::diagram::{Diagram, SLOTS_PER_ROW, Shape, SlotGrid};
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 const ROW: usize = SLOTS_PER_ROW as usize;
 /// The classes of the shades for key counts, from few to many.

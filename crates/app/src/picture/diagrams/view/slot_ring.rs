@@ -7,13 +7,13 @@ use crate::numbers::with_separators;
 use crate::picture::stage::view::geometry::arc;
 use crate::picture::stage::view::label_layout::{LabelLayout, LabelPosition, LabelText, around};
 use crate::picture::stage::view::slot_labels::NamedSlot;
-use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_ui_protocol::view::diagram::{Diagram, Shape, Target};
 use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
 use slotlab_ui_protocol::view::point::angle_of;
 use slotlab_ui_protocol::view::stage::Ring;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// The band's width, as in the style sheet. In pixels.
 const BAND: f64 = 14.0;

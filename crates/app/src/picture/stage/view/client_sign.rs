@@ -1,9 +1,8 @@
 //! Sizes the client's disc in the centre of the ring.
 
-pub use slotlab_ui_protocol::view::client::ClientSign;
-
 use super::layout::Layout;
-use crate::text_width::{Typeface, width};
+use slotlab_ui_protocol::view::client::ClientSign;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// A ring with a smaller radius has no room for the client. In pixels.
 const MIN_RING_RADIUS: f64 = 64.0;

@@ -3,7 +3,7 @@
 //! The field is sampled on a grid, and the line passes between neighbouring samples of opposite sign. The caller
 //! defines the field from the nodes' positions.
 
-use super::geometry::Point;
+use slotlab_ui_protocol::view::point::Point;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 

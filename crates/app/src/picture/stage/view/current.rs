@@ -1,6 +1,5 @@
 //! Builds the stage's view data for the open run at its cursor.
 
-use super::drawing::Stage;
 use super::label_layout::LabelLayout;
 use super::layout::Layout;
 use super::lesson_ring::RingOptions;
@@ -16,6 +15,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::SlotAvailability;
 use slotlab_ui_protocol::view::data::DataView;
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// Returns the stage, the areas that its labels occupy, and the key data. The votes for `promotion` are drawn.
 pub(crate) fn draw(

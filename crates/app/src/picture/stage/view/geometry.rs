@@ -3,7 +3,7 @@
 //! Angles are in degrees, 0 at the top, clockwise, as slots run. Coordinates are pixels; the drawing
 //! is never scaled.
 
-pub use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::point::Point;
 
 /// An arc around `center` from one angle clockwise to another (a whole circle takes two).
 pub fn arc(center: Point, radius: f64, from: f64, to: f64) -> String {

@@ -4,10 +4,9 @@
 //! preference, and takes the one that covers the least. No label covers a node or another label, or crosses the stage's
 //! edge. A label without such a position is omitted; its text is also in a tooltip and in the screen reader text.
 
-pub use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
-
-use super::geometry::Point;
-use crate::text_width::{Typeface, width};
+use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// A shape that labels must not cover.
 #[derive(Clone, Copy, PartialEq, Debug)]

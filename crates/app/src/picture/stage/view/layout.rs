@@ -3,13 +3,12 @@
 //! Angles come from the servers' roles (`current_roles`), and pixels from the stage's size. Discs never overlap, and
 //! adding a node without a role moves no other node.
 
-pub use slotlab_ui_protocol::view::stage::Ring;
-
-use super::geometry::Point;
 use super::node_angles;
 use super::node_angles::NodeAngle;
 use crate::simulation::run::forecast::FutureRole;
-use crate::text_width::{Typeface, width};
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Ring;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The maximum radius of the ring, in pixels.
 const MAX_RING_RADIUS: f64 = 420.0;

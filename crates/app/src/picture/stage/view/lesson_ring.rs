@@ -1,7 +1,6 @@
 //! Adapts the ring to a lesson: nodes keep their positions, and the current part of the lesson decides what is
 //! labelled, highlighted and hidden.
 
-use super::drawing::Stage;
 use super::node_facts::NodeFacts;
 use super::scene::Scene;
 use super::slot_labels::{self, NamedSlot};
@@ -18,6 +17,7 @@ use crate::simulation::run::view::server_state::Members;
 use slotlab_common::i18n::word;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Slot, Time};
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// The maximum number of recently used keys that are labelled when the lesson part names none itself.
 const MAX_RECENT_KEYS: usize = 3;

@@ -4,20 +4,20 @@
 //!
 //! A "wall" is the drawn line of one rule or partition.
 
-pub use slotlab_ui_protocol::view::partition_line::{Arrow, PartitionLine};
-
 use super::client_sign;
 use super::contour;
-use super::geometry::Point;
-use super::label_layout::{Anchor, LabelLayout, LabelLine, LabelPosition, LabelText};
+use super::label_layout::{LabelLayout, LabelPosition, LabelText};
 use super::layout::DiscPosition;
 use super::partition_line::PartitionBoundary;
 use super::scene::Scene;
 use crate::simulation::run::view::blocked_links::{WallKind, rule_effect};
-use crate::text_width::Typeface;
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Place, Rule};
+use slotlab_ui_protocol::view::labels::{Anchor, LabelLine};
+use slotlab_ui_protocol::view::partition_line::{Arrow, PartitionLine};
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// A partition between one group of servers and all the others.
 struct Partition {

@@ -1,18 +1,17 @@
 //! Builds the disc of each node on the stage, with the classes, marks and screen reader text for its role and state.
 
-pub use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
-
 use super::geometry;
-use super::geometry::Point;
 use super::layout::DiscPosition;
 use super::scene::Scene;
 use crate::simulation::run::view::server_state::{FailureFlags, Member, ProcessState};
 use crate::simulation::run::view::slot_owners;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
-use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_common::model::message::Flags;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The discs of all nodes, ordered by their angle on the ring.
 pub fn draw(scene: &Scene<'_>, slot_ranges: &[OwnedSlots]) -> Vec<Disc> {

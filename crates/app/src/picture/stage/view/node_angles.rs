@@ -2,11 +2,9 @@
 //!
 //! Angles are in degrees, 0 at the top, clockwise, as slots run.
 
-pub use slotlab_ui_protocol::view::point::angle_of;
-
-use super::geometry::Point;
 use crate::simulation::run::forecast::FutureRole;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::point::{Point, angle_of};
 
 /// The position of a server, as an angle on or outside the ring.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -2,16 +2,15 @@
 //!
 //! A label without room loses lines, and is then left out. Those of healthy nodes are placed last.
 
-use super::drawing::Stage;
-use super::geometry::Point;
-use super::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, around,
-};
+use super::label_layout::{LabelLayout, LabelPosition, LabelText, around};
 use super::layout::{Density, is_narrow};
-use super::node::Disc;
 use super::node_text::{LabelSource, NodeText};
-use crate::text_width::Typeface;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Stage;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// The maximum number of labels when shards are drawn as ticks, on a narrow and on a wide stage.
 const MAX_TICK_LABELS: (usize, usize) = (4, 8);

@@ -1,6 +1,6 @@
 //! Chooses the text of a node's label: one figure, and a second line for its state, its role or its number of slots.
 
-use super::label_layout::{LabelLine, LabelText};
+use super::label_layout::LabelText;
 use super::layout::{Density, is_narrow};
 use super::node::pfail_text;
 use super::scene::Scene;
@@ -9,10 +9,11 @@ use crate::numbers::count_args;
 use crate::picture::diagrams::view::shown_nodes::is_replica;
 use crate::simulation::run::view::server_state::ProcessState;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
-use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_ui_protocol::view::labels::LabelLine;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// Up to this many shards, a wide stage names the roles and numbers the slot boundaries.
 const MAX_EXPLAINED_SHARDS: usize = 4;

@@ -1,7 +1,8 @@
 //! The paths along which packets are drawn: a simple curve, or a polyline that leads around a partition wall.
 
 use super::contour::smooth;
-use super::geometry::{Chord, Point};
+use super::geometry::Chord;
+use slotlab_ui_protocol::view::point::Point;
 
 /// The path of a packet from one node to another.
 #[derive(Clone, PartialEq, Debug)]

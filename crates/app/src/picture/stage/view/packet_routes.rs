@@ -4,11 +4,12 @@
 //! a path within one side never does. A path depends only on its endpoints, so that a packet stays on it.
 
 use super::contour;
-use super::geometry::{Chord, Point};
+use super::geometry::Chord;
 use super::label_layout::LabelLayout;
-use super::network_rules::PartitionLine;
 use super::packet_path::{PacketPath, Polyline};
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::partition_line::PartitionLine;
+use slotlab_ui_protocol::view::point::Point;
 
 /// The obstacles on the stage that packet paths and their captions must respect.
 #[derive(Clone, Copy)]

@@ -5,9 +5,10 @@
 
 use super::contour;
 use super::contour::Grid;
-use super::geometry::Point;
-use super::layout::{DiscPosition, Layout, Ring};
+use super::layout::{DiscPosition, Layout};
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Ring;
 
 /// The outline around a subset of the nodes.
 pub(crate) struct PartitionBoundary<'a> {

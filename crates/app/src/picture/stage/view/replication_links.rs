@@ -1,18 +1,16 @@
 //! Draws the permanent lines on the stage: from replicas to masters, from the client to unreachable masters, and from
 //! displaced masters to their slots.
 
-pub use slotlab_ui_protocol::view::connectors::{ReplicationLine, SlotConnector};
-
 use super::client_sign;
-use super::geometry::Point;
 use super::layout::DiscPosition;
-use super::node_angles::angle_of;
 use super::scene::Scene;
 use crate::simulation::run::view::server_state::Member;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
 use slotlab_common::i18n::{Arg, text};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_ui_protocol::view::connectors::{ReplicationLine, SlotConnector};
+use slotlab_ui_protocol::view::point::{Point, angle_of};
 
 /// The replication line from each replica to its master.
 pub(crate) fn replica_lines(scene: &Scene<'_>) -> Vec<ReplicationLine> {

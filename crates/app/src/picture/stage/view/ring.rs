@@ -1,20 +1,19 @@
 //! Draws the 16,384 slots as arcs of the ring, with labels for range boundaries, migrating slots and unassigned slots.
 
-pub use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick, MigrationArc};
-
 use super::geometry;
-use super::geometry::Point;
-use super::label_layout::{Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText};
-use super::layout::{Density, Ring};
-use super::node_angles::angle_of;
+use super::label_layout::{LabelLayout, LabelPosition, LabelText};
+use super::layout::Density;
 use super::node_text::LabelSource;
 use super::scene::Scene;
 use crate::simulation::run::view::slot_owners;
 use crate::simulation::run::view::slot_owners::{MigratingRange, OwnedSlots};
-use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
-use slotlab_ui_protocol::view::stage::Stage;
+use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+use slotlab_ui_protocol::view::point::{Point, angle_of};
+use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick, MigrationArc};
+use slotlab_ui_protocol::view::stage::{Ring, Stage};
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// Half the gap between two arcs, in degrees.
 const GAP: f64 = 0.35;

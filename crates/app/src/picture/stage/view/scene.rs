@@ -1,9 +1,5 @@
 //! `Scene`: the inputs from which the stage and everything on it are drawn.
 
-pub use slotlab_ui_protocol::view::stage::NodePlacement;
-
-use super::client_sign::ClientSign;
-use super::geometry::Point;
 use super::layout::Layout;
 use crate::controls::partition_draft::PartitionDraft;
 use crate::controls::slot_selection::SlotSelection;
@@ -15,6 +11,9 @@ use crate::simulation::run::view::slot_owners::MigratingRange;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::availability::SlotAvailability;
+use slotlab_ui_protocol::view::client::ClientSign;
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::NodePlacement;
 
 /// The inputs for drawing the stage.
 #[derive(Clone, Copy, Debug)]

@@ -1,13 +1,7 @@
 //! The keys and slots that a lesson or "Hash a key" names on a ring. Keys that share a slot share a label.
 
-use super::drawing::Stage;
-use super::geometry::Point;
-use super::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, around, square,
-};
-use super::layout::Ring;
-use super::node_angles::angle_of;
-use super::ring::{KeyTick, outside_slot, radial_line};
+use super::label_layout::{LabelLayout, LabelPosition, LabelText, around, square};
+use super::ring::{outside_slot, radial_line};
 use super::scene::Scene;
 use crate::Session;
 use crate::formats::part_view::{Detail, PartView};
@@ -15,11 +9,16 @@ use crate::picture::diagrams::part_picture::typed_keys;
 use crate::picture::diagrams::view::canvas::Frame;
 use crate::simulation::requests::text::argument;
 use crate::simulation::run::Run;
-use crate::text_width::{Typeface, fit};
+use crate::text_width::fit;
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::view::diagram::Table;
+use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+use slotlab_ui_protocol::view::point::{Point, angle_of};
+use slotlab_ui_protocol::view::ring::KeyTick;
+use slotlab_ui_protocol::view::stage::{Ring, Stage};
+use slotlab_ui_protocol::view::width::Typeface;
 
 const MAX_SLOTS: usize = 8;
 /// The maximum number of keys named in one slot's label. The rest are only counted.

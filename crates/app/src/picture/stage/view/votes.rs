@@ -1,9 +1,7 @@
 //! The votes of an election as arrows that stay on the ring, so that the result of a lesson or a figure shows who decided.
 
-use super::drawing::Stage;
 use super::geometry::Chord;
-use super::label_layout::{Anchor, LabelLayout, LabelPosition, LabelText};
-use super::replication_links::SlotConnector;
+use super::label_layout::{LabelLayout, LabelPosition, LabelText};
 use super::scene::Scene;
 use crate::picture::diagrams::view::canvas::arrow_path;
 use crate::simulation::run::Run;
@@ -12,6 +10,9 @@ use slotlab_common::i18n::{text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::view::connectors::SlotConnector;
+use slotlab_ui_protocol::view::labels::Anchor;
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// The number of a node's latest log entries that are searched for votes.
 const RECENT_ENTRIES: usize = 4096;

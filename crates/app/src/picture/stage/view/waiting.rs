@@ -1,8 +1,7 @@
 //! Draws what the nodes wait for: an arc around a node that fills with its timer, and a master's unanswered ping.
 
-use super::drawing::Stage;
 use super::geometry::{self, Chord};
-use super::label_layout::{Anchor, LabelLayout, LabelPosition, LabelText};
+use super::label_layout::{LabelLayout, LabelPosition, LabelText};
 use super::layout::{Density, is_narrow};
 use super::scene::Scene;
 use crate::picture::diagrams::view::canvas::pill;
@@ -11,6 +10,8 @@ use crate::simulation::run::view::timers::{self, Timer, TimerKind};
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Millis;
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::labels::Anchor;
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// The distance between a disc and the middle of its arc, in pixels.
 const GAP: f64 = 3.5;

@@ -4,11 +4,6 @@
 //! Every other line runs in the simulated shell. The results for `cat`, `ls` and pipes are only for recordings of
 //! version 1, whose lines are not followed by a script.
 
-pub use slotlab_engine::sim::terminal::docker::args::DockerTool;
-pub use slotlab_engine::sim::terminal::docker::command::{
-    ContainerTable, LifecycleCommand, Logs, Verb,
-};
-
 use super::pipe_filters::Filter;
 use slotlab_client_tools::shell::{is_program, pipelines};
 use slotlab_common::model::Spec;
@@ -16,7 +11,10 @@ use slotlab_common::model::spec::{ContainerIx, Program};
 use slotlab_engine::script::DIRECTIVES;
 use slotlab_engine::sim::Place;
 use slotlab_engine::sim::terminal::Failure;
-use slotlab_engine::sim::terminal::docker::args::Invocation;
+use slotlab_engine::sim::terminal::docker::args::{DockerTool, Invocation};
+use slotlab_engine::sim::terminal::docker::command::{
+    ContainerTable, LifecycleCommand, Logs, Verb,
+};
 use slotlab_engine::sim::terminal::docker::containers;
 
 /// A command and the filters that its output is piped through.

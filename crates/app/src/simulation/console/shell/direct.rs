@@ -1,9 +1,10 @@
 //! Decides which shell lines the console carries out directly, with actions of their own. All others run as scripts in
 //! the simulated shell.
 
-use super::command::{ConsoleCommand, DockerTool, Unknown, Verb, of_words, without_wrapper};
+use super::command::{ConsoleCommand, Unknown, of_words, without_wrapper};
 use slotlab_client_tools::shell::{literal_command, program};
-use slotlab_engine::sim::terminal::docker::args::Invocation;
+use slotlab_engine::sim::terminal::docker::args::{DockerTool, Invocation};
+use slotlab_engine::sim::terminal::docker::command::Verb;
 use slotlab_engine::sim::{ContainerState, Place, World};
 
 /// Options of Docker that a direct command follows, or that make no difference.

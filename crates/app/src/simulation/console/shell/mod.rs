@@ -19,7 +19,6 @@ pub mod tables;
 pub mod usage;
 
 pub use reply::ShellReply;
-use slotlab_engine::sim::terminal::docker::lifecycle;
 
 use super::terminal::{Foreground, command as start};
 use crate::simulation::run::Run;
@@ -29,6 +28,7 @@ use pipe_filters::Filter;
 use slotlab_client_tools::compose::print::daemon_error;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::sim::terminal::docker::{id, lifecycle};
 use slotlab_engine::sim::{Action, Place, World};
 
 /// The result of a shell line.
@@ -84,7 +84,7 @@ pub fn is_following(run: &Run) -> bool {
 pub fn prompt(spec: &Spec, at: Place) -> String {
     match at {
         Place::Host => "$ ".to_owned(),
-        Place::Container(ix) => format!("root@{}:/data# ", tables::id(spec, ix)),
+        Place::Container(ix) => format!("root@{}:/data# ", id(spec, ix)),
     }
 }
 
@@ -129,7 +129,7 @@ pub(crate) fn evaluate_direct(run: &Run, line: &str, at: Place) -> LineResult {
     }
     match command {
         ConsoleCommand::Cli { place: Place::Container(ix), .. } if !is_up(run, ix) => {
-            let why = format!("container {} is not running", tables::id(spec, ix));
+            let why = format!("container {} is not running", id(spec, ix));
             reply_only(ShellReply::Text(daemon_error(&why) + "\n"))
         }
         ConsoleCommand::Cli { place: at, argv, stdin, has_tty } => {

@@ -1,7 +1,8 @@
 //! The shell's reply to a console line. The run stores it, so it must not depend on `Run`.
 
-use crate::simulation::console::shell::command::{Logs, Unknown};
+use crate::simulation::console::shell::command::Unknown;
 use crate::simulation::console::shell::pipe_filters::Filter;
+use slotlab_engine::sim::terminal::docker::command::Logs;
 use slotlab_engine::sim::terminal::docker::lifecycle::LifecyclePlan;
 
 /// The output of a shell line.

@@ -1,10 +1,8 @@
 //! Formats the output of `docker ps` for the state at a run's cursor.
 
-pub use slotlab_engine::sim::terminal::docker::id;
-
-use super::command::ContainerTable;
 use crate::simulation::run::Run;
-use slotlab_engine::sim::terminal::docker::tables;
+use slotlab_engine::sim::terminal::docker::command::ContainerTable;
+use slotlab_engine::sim::terminal::docker::{id, tables};
 
 /// The container table that `docker ps` or `docker compose ps` prints.
 pub fn list(run: &Run, list: &ContainerTable) -> String {

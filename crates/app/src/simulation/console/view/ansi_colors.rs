@@ -4,7 +4,7 @@
 //! Other escape sequences, such as those that move the cursor or clear, are dropped. The colours themselves are in
 //! `www/css`.
 
-pub use slotlab_ui_protocol::view::console::{StyledSpan, TextStyle};
+use slotlab_ui_protocol::view::console::{StyledSpan, TextStyle};
 
 /// Appends text to a line, extending the last span if it has the same colour.
 pub(super) fn push(spans: &mut Vec<StyledSpan>, text: &str, style: TextStyle) {
@@ -61,7 +61,8 @@ fn printable(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{AnsiParser, TextStyle, strip_ansi};
+    use super::{AnsiParser, strip_ansi};
+    use slotlab_ui_protocol::view::console::TextStyle;
 
     #[test]
     fn a_colour_lasts_across_outputs_until_it_is_reset() {

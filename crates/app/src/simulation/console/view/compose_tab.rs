@@ -4,7 +4,7 @@
 //! log index determine what has happened; the text comes from [`print`] and from the servers' own logs.
 
 use super::ansi_colors::strip_ansi;
-use super::{ConsoleLine, MAX_LINES, line};
+use super::{MAX_LINES, line};
 use crate::Session;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::{DockerLine, DockerOutput, until};
@@ -13,6 +13,7 @@ use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::docker::ComposeUp;
+use slotlab_ui_protocol::view::console::ConsoleLine;
 
 /// The shell's prompt.
 const SHELL: &str = "$ ";

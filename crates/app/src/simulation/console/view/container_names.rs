@@ -1,9 +1,9 @@
 //! Suggests the right container name when Docker does not find a server, because the stage labels servers by port while
 //! Docker uses names.
 
-use super::ConsoleLine;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{Lang, text};
+use slotlab_ui_protocol::view::console::ConsoleLine;
 
 /// A hint after `No such container: 7001`, if the stage has a 7001.
 pub(super) fn names(lang: Lang, run: &Run, output: &[ConsoleLine]) -> Option<String> {

@@ -3,14 +3,15 @@
 //! The command's plan lists its steps, and the run's log says which of them are done.
 
 use super::compose_tab::columns;
-use super::{ConsoleLine, line};
+use super::line;
 use crate::simulation::console::queue::done_at;
-use crate::simulation::console::shell::command::DockerTool;
 use crate::simulation::run::Run;
 use slotlab_client_tools::compose::print::{self, RowProgress, UpRow};
 use slotlab_common::primitives::Time;
+use slotlab_engine::sim::terminal::docker::args::DockerTool;
 use slotlab_engine::sim::terminal::docker::lifecycle::{LifecyclePlan, LifecycleStep};
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::console::ConsoleLine;
 
 /// The output of the Docker command at `log_index`.
 pub(super) fn lines(

@@ -1,6 +1,6 @@
 //! The console's Log tab: one plain sentence for each important event in the run.
 
-use super::{ConsoleLine, line, tail_start};
+use super::{line, tail_start};
 use crate::simulation::application::view::outcomes;
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::Run;
@@ -8,6 +8,7 @@ use crate::simulation::run::log_importance::Importance;
 use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::console::ConsoleLine;
 
 /// The maximum number of sentences. It is small because all of them are formatted again for every view.
 const MAX_SENTENCES: usize = 500;

@@ -15,22 +15,21 @@ mod shell_output;
 mod terminal_tab;
 pub mod transcript;
 
-pub use slotlab_ui_protocol::view::console::{Console, ConsoleLine};
-
 pub(crate) use ansi_colors::strip_ansi;
-pub use ansi_colors::{StyledSpan, TextStyle};
 pub(crate) use prompt_row::bytes_note;
-pub use prompt_row::{PromptSuggestion, PromptView};
 pub use transcript::transcript;
 
 use super::shell::suggest::exec_line_for_unreachable;
 use crate::Session;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
+use slotlab_common::i18n::seconds;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::ClientId;
 use slotlab_ui_protocol::page::ConsoleTab;
+use slotlab_ui_protocol::view::console::{
+    Console, ConsoleLine, PromptSuggestion, PromptView, StyledSpan, TextStyle,
+};
 
 /// The maximum number of lines that a tab shows.
 const MAX_LINES: usize = 2000;

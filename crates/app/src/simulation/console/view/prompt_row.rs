@@ -1,8 +1,6 @@
 //! View data for the console's prompt row: the input line, its suggestion, and the last reply above it.
 
-pub use slotlab_ui_protocol::view::console::{PromptSuggestion, PromptView};
-
-use super::{ConsoleLine, seconds, terminal_tab};
+use super::{seconds, terminal_tab};
 use crate::Session;
 use crate::simulation::console::input::LINES_ABOVE_PROMPT;
 use crate::simulation::console::queue::{MAX_BYTES, MAX_COMMANDS};
@@ -16,6 +14,7 @@ use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::spec::Program;
 use slotlab_common::primitives::quote;
 use slotlab_engine::sim::availability::NoReplyReason;
+use slotlab_ui_protocol::view::console::{ConsoleLine, PromptSuggestion, PromptView};
 
 /// The prompt row of a session.
 pub(super) fn draw(session: &Session) -> PromptView {

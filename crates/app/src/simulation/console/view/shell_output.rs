@@ -2,8 +2,8 @@
 //! commands.
 
 use super::ansi_colors::strip_ansi;
-use super::{ConsoleLine, MAX_LINES, line};
-use crate::simulation::console::shell::command::{DockerTool, Logs, Unknown};
+use super::{MAX_LINES, line};
+use crate::simulation::console::shell::command::Unknown;
 use crate::simulation::console::shell::pipe_filters::Filter;
 use crate::simulation::console::shell::usage::TABLE;
 use crate::simulation::console::shell::{ShellReply, suggest};
@@ -12,6 +12,9 @@ use crate::simulation::run::Run;
 use crate::simulation::run::log_index::{DockerOutput, until};
 use slotlab_client_tools::compose::print;
 use slotlab_common::i18n::{Lang, text, word};
+use slotlab_engine::sim::terminal::docker::args::DockerTool;
+use slotlab_engine::sim::terminal::docker::command::Logs;
+use slotlab_ui_protocol::view::console::ConsoleLine;
 
 /// The containers' log lines up to the command at `log_index`. If it follows the logs, also those until the next
 /// line is typed.

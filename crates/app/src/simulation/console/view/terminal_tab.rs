@@ -1,10 +1,8 @@
 //! The console's terminal tab: each typed line with its prompt and its output, rebuilt from the run's log.
 
-use super::ansi_colors::{AnsiParser, TextStyle, push};
+use super::ansi_colors::{AnsiParser, push};
 use super::external_clients::OutsideRequests;
-use super::{
-    ConsoleLine, MAX_LINES, container_names, container_progress, line, shell_output, tail_start,
-};
+use super::{MAX_LINES, container_names, container_progress, line, shell_output, tail_start};
 use crate::Session;
 use crate::simulation::console::shell::ShellReply;
 use crate::simulation::console::shell::pipe_filters::Filter;
@@ -21,6 +19,7 @@ use slotlab_client_tools::cli::format::{as_received, format};
 use slotlab_engine::sim::{Action, ClientId, Entry, EntryId, EntryKind, EntrySource};
 use slotlab_engine::timeline::RecordedReply;
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::console::{ConsoleLine, TextStyle};
 use slotlab_ui_protocol::view::tip::TIP_CLASS;
 
 /// The maximum number of log entries that are read. One line may take many, such as the dots of a reshard.

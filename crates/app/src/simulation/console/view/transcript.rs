@@ -4,8 +4,8 @@
 //! It combines the terminal and the log from the start of the run to the cursor, and ignores `clear`. The text is in a
 //! fenced code block, so that Markdown renderers leave it unchanged.
 
+use super::line;
 use super::terminal_tab::Screen;
-use super::{ConsoleLine, line};
 use crate::simulation::narration::view::log_sentence;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_importance::{Importance, importance};
@@ -17,6 +17,7 @@ use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::primitives::{Reply, Time};
 use slotlab_engine::sim::{Action, ClientId, Entry, EntryKind, EntrySource};
 use slotlab_ui_protocol::page::Page;
+use slotlab_ui_protocol::view::console::ConsoleLine;
 use std::collections::BTreeSet;
 use std::fmt::Write;
 

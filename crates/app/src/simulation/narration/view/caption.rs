@@ -4,8 +4,6 @@
 //! During a failure the caption is the current chapter, and afterwards the summary of the whole story. Urgent events
 //! (the cluster is down, it is up again, an acknowledged write is lost) are announced separately.
 
-pub use slotlab_ui_protocol::view::caption::Caption;
-
 use super::chapter_text::{StoryProgress, story_progress};
 use super::narrator::with_narrator;
 use super::{initial_caption, log_sentence, operation, outage};
@@ -13,14 +11,14 @@ use crate::Session;
 use crate::simulation::application::view::outcomes;
 use crate::simulation::narration::current_story::NarrationItem;
 use crate::simulation::narration::operation_text;
-use crate::simulation::playback::view::time_format::moment;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_importance::{Importance, importance};
 use crate::simulation::run::log_index::until;
-use slotlab_common::i18n::{text, word};
+use slotlab_common::i18n::{moment, text, word};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::{Entry, SlotAvailability};
+use slotlab_ui_protocol::view::caption::Caption;
 
 /// How long a minor event stays in the caption before the last major one returns, in virtual microseconds.
 const MINOR_EVENT_US: u64 = 400_000;

@@ -1,14 +1,13 @@
 //! Builds the playback buttons, the clock, and the line below the clock that describes the speed.
 
-pub use slotlab_ui_protocol::view::transport::{Transport, speed_text};
-
 use super::time_format;
 use crate::Session;
 use crate::formats::part_view::Control;
 use crate::simulation::run::Run;
-use slotlab_common::i18n::{text, word};
+use slotlab_common::i18n::{moment, text, word};
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
+use slotlab_ui_protocol::view::transport::{Transport, speed_text};
 
 /// The state of the playback buttons.
 pub fn draw(session: &Session) -> Transport {
@@ -35,7 +34,7 @@ pub fn clock(session: &Session) -> (String, String) {
         None if !session.playback.playing => word(lang, "time-stands"),
         None => word(lang, "virtual-time"),
     };
-    (time_format::moment(lang, run.zero(), now), subtitle)
+    (moment(lang, run.zero(), now), subtitle)
 }
 
 /// The clock of a lesson without a timeline. It counts from the part's latest failure, or else from its beginning.

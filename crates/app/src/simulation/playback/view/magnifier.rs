@@ -1,11 +1,10 @@
 //! Builds the magnifier beside the timeline, which shows a fifth of a millisecond while individual packets matter.
 
-pub use slotlab_ui_protocol::view::loupe::Loupe;
-
 use super::time_format;
 use crate::Session;
 use crate::simulation::run::story_steps::Pace;
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::view::loupe::Loupe;
 
 /// The time span that the magnifier shows, in virtual microseconds.
 const SPAN_US: u64 = 200;

@@ -3,10 +3,9 @@
 //! Times count from the run's zero ([`Run::zero`](crate::simulation::run::Run::zero)), and earlier ones are
 //! negative.
 
-use slotlab_common::i18n::{Lang, signed_offset, text};
 use slotlab_common::primitives::Time;
 
-pub use slotlab_common::i18n::{moment, seconds};
+use slotlab_common::i18n::{Lang, moment, seconds, signed_offset, text};
 
 /// Seconds with a tenth of a millisecond: `16.7840`.
 pub fn precise_seconds(zero: Time, at: Time) -> String {

@@ -3,10 +3,10 @@
 
 use super::{Teacher, set};
 use crate::browser::Browser;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::model::files::{Upload, zip};
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 
 fn case(names: &[&str]) -> Vec<Upload> {

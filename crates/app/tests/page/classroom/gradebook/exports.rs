@@ -4,8 +4,10 @@ use super::downloads::roster_message;
 use super::{Teacher, assigned, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, GradebookMessage, HandOutMessage,
+};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage, ScoreSource};
 use slotlab_ui_protocol::messages::storage::StorageMessage;

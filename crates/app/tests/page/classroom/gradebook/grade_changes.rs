@@ -4,7 +4,9 @@ mod random;
 
 use super::{Teacher, digest, file, set};
 use crate::view;
-use slotlab_app::classroom::{ClassroomMessage, ExerciseEditorMessage, GradebookMessage};
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, ExerciseEditorMessage, GradebookMessage,
+};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, Message};
 

@@ -2,9 +2,9 @@
 
 use super::{Teacher, assigned, digest, file, hand};
 use crate::browser::Browser;
-use slotlab_app::classroom::draft::{AuthorMessage, DraftCheck};
-use slotlab_app::classroom::{ClassroomMessage, HandOutMessage};
 use slotlab_app::formats::Assignment;
+use slotlab_ui_protocol::messages::author::{AuthorMessage, DraftCheck};
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;

@@ -4,8 +4,8 @@
 use super::downloads::roster_message;
 use super::{Teacher, set};
 use crate::view;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::messages::roster::RosterMessage;
 use slotlab_ui_protocol::messages::submitters::SubmittersMessage;
 

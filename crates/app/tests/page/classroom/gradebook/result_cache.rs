@@ -2,9 +2,9 @@
 
 use super::{Teacher, file, hand};
 use crate::browser::Browser;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::messages::storage::StorageMessage;
 use slotlab_ui_protocol::storage::{CACHE_KEY, checksum};
 

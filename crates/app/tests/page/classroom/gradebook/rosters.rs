@@ -5,9 +5,11 @@ mod upload;
 use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_app::formats::{AnswerLog, Assignment, ExerciseAttempt, Handout};
 use slotlab_common::model::files::{UploadError, zip};
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, GradebookMessage, HandOutMessage,
+};
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
 use slotlab_ui_protocol::view::roster::RosterView;

@@ -4,9 +4,9 @@
 use super::downloads::{roster_message, uploaded};
 use super::{Teacher, file, hand, set};
 use crate::browser::Browser;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_app::formats::HandIn;
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage, ScoreSource};
 use slotlab_ui_protocol::messages::storage::StorageMessage;

@@ -1,6 +1,7 @@
 //! When a lesson's goal counts as reached.
 
 use super::*;
+use slotlab_ui_protocol::view::lesson_part::TaskView;
 
 #[test]
 fn lessons_can_be_solved_under_any_name() {
@@ -46,7 +47,7 @@ fn a_goal_that_was_missed_says_by_how_much() {
     let misses = |session: &Session| match slotlab_app::lessons::view::lesson_panel::draw(session)
         .map(|class| class.body)
     {
-        Some(slotlab_app::lessons::view::lesson_panel::TaskView::Exercise { goals, .. }) => {
+        Some(TaskView::Exercise { goals, .. }) => {
             goals.into_iter().map(|goal| goal.current_value).collect::<String>()
         }
         other => panic!("{other:?}"),

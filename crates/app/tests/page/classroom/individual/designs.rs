@@ -4,7 +4,7 @@ use super::Student;
 use crate::classroom::hand_ins::does;
 use slotlab_app::classroom::grading::Grading;
 use slotlab_app::formats::{ExerciseAttempt, Handout, parse_exercise};
-use slotlab_app::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 
 const FILE: &str = "../../xtask/src/measure/design-hand-ins.txt";
 
@@ -29,7 +29,7 @@ fn record(design: &str) -> String {
     does(&mut ada.browser, &mut ada.session, &[&format!("design {design}")]);
     ada.press([LessonsMessage::Next]);
     does(&mut ada.browser, &mut ada.session, &["lose-power host-1 host-2"]);
-    ada.press([LessonsMessage::RunLine(slotlab_app::formats::LessonLine::Wait(10_000_000))]);
+    ada.press([LessonsMessage::RunLine(LessonLine::Wait(10_000_000))]);
     ada.hand_in().hand_in.to_text() + "\n"
 }
 

@@ -10,9 +10,10 @@ use slotlab_app::formats::AnswerValue::Typed;
 use slotlab_app::formats::{
     AnswerLog, ExerciseAttempt, HandIn, Handout, RecordedAnswer, parse_exercise,
 };
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 
 fn file(lab: &str, values: &[&str]) -> String {
     let questions =

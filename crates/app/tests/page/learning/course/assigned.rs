@@ -3,12 +3,12 @@
 use super::{SHORT, Tab, course, library, steps};
 use crate::view;
 use slotlab_app::classroom::gradebook::Grader;
-use slotlab_app::formats::{Assignment, ContentBlock, Course, Handout, LessonLine, Task};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{Assignment, ContentBlock, Course, Handout, Task};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, PageMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 

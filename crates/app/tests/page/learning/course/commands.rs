@@ -2,9 +2,8 @@
 
 use super::{Tab, steps};
 use crate::view;
-use slotlab_app::formats::LessonLine;
-use slotlab_app::labs::editor::FileChange;
-use slotlab_app::lessons::LessonsMessage;
+use slotlab_ui_protocol::messages::lab::FileChange;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{ConsoleMessage, OperationMessage, ProjectMessage};
 use slotlab_ui_protocol::page::ConsoleTab;
 

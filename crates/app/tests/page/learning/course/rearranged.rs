@@ -6,11 +6,11 @@ use crate::browser::{Browser, lessons};
 use crate::labs::stored::scores;
 use crate::view;
 use slotlab_app::formats::bundle;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
 use slotlab_ui_protocol::messages::course::CourseMessage;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{BrowserMessage, Message, Navigation, ShareMessage};
 use slotlab_ui_protocol::page::NarrationPace;
 

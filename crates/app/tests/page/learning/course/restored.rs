@@ -3,11 +3,12 @@
 use super::{Tab, pairs, steps};
 use crate::browser::Browser;
 use crate::view;
-use slotlab_app::formats::{ContentBlock, LessonLine, Task};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
-use slotlab_app::simulation::ids::LabId;
+use slotlab_app::formats::{ContentBlock, Task};
+use slotlab_app::lessons::PartPhase;
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lab_store::LabId;
 use slotlab_ui_protocol::messages::lesson_screen::LessonScreenMessage;
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::speed::{PlaybackSpeed, REAL_TIME};
 use slotlab_ui_protocol::messages::{
     BrowserMessage, ConsoleMessage, Message, Navigation, PlaybackMessage,

@@ -6,11 +6,11 @@ use crate::tab::assert_has;
 use crate::view;
 use slotlab_app::formats::parse_article_line;
 use slotlab_app::inspect;
-use slotlab_app::lessons::view::lesson_panel::TaskView;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::course::CourseMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{
     BrowserMessage, Message, Navigation, OperationMessage, PlaybackMessage, UndoMessage,
 };
@@ -19,6 +19,7 @@ use slotlab_ui_protocol::view::failures_panel::FailuresMessage;
 use slotlab_ui_protocol::view::keys_panel::KeysMessage;
 use slotlab_ui_protocol::view::lesson_controls::{LessonControlsMessage, LessonControlsView};
 use slotlab_ui_protocol::view::lesson_input::LessonInputMessage;
+use slotlab_ui_protocol::view::lesson_part::TaskView;
 use slotlab_ui_protocol::view::nodes_panel::{NodesMessage, Role};
 use slotlab_ui_protocol::view::pins::PinsMessage;
 

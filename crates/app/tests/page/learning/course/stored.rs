@@ -6,14 +6,14 @@ use crate::browser::{Browser, lessons};
 use crate::labs::stored::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use crate::view;
-use slotlab_app::formats::{Assignment, Handout, LessonLine, parse_exercise};
-use slotlab_app::labs::store::LabStoreMessage;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{Assignment, Handout, parse_exercise};
+use slotlab_app::lessons::PartPhase;
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::classroom::ClassroomMessage;
 use slotlab_ui_protocol::messages::lab::FileChange;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{
     Message, Navigation, PageMessage, ProjectMessage, ShareMessage,
 };

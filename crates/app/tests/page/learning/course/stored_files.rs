@@ -6,11 +6,10 @@ use crate::browser::Browser;
 use crate::labs::stored::{assert_value, scores, with_storage};
 use crate::tab::assert_has;
 use slotlab_app::formats::{Handout, parse_exercise};
-use slotlab_app::labs::store::LabStoreMessage;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_app::view;
 use slotlab_common::model::files::Upload;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage, ShareMessage};
 
 /// The gradebook without the column that tells namesakes apart, which the releases lacked.

@@ -4,8 +4,8 @@ use super::Tab;
 use crate::browser::Browser;
 use crate::labs::stored::with_storage;
 use crate::view;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::ShareMessage;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::view::learn::{LearnChapter, LinkState};
 
 /// The outline in a new tab.

@@ -4,9 +4,9 @@ use crate::classroom::hand_ins::student;
 use crate::lessons::does;
 use crate::tab::{Tab, assert_has};
 use slotlab_app::formats::parse_article_line;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::Message;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_ui_protocol::view::point::Point;
 

@@ -4,13 +4,14 @@ use crate::browser::Browser;
 use crate::parallel;
 use slotlab_app::Session;
 use slotlab_app::formats::Assignment;
+use slotlab_app::lessons::PartPhase;
 use slotlab_app::lessons::view::lesson_panel::presentation;
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
 use slotlab_app::view;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::messages::classroom::{
     ClassroomMessage, ExerciseEditorMessage, HandOutMessage,
 };
+use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{ConsoleMessage, Message, Navigation, PageMessage};
 use slotlab_ui_protocol::page::{Dialog, NarrationPace};
 use slotlab_ui_protocol::view::classes::{ClassesMessage, ClassesView};
@@ -294,9 +295,9 @@ fn a_solution_works_after_a_wrong_try_and_with_long_pauses() {
     let mut teacher = Teacher::presenting("course", Lang::En);
     teacher.go_to("Lose a payment");
     let slide = teacher.view().slide;
-    teacher.send(Message::Lessons(LessonsMessage::RunLine(
-        slotlab_app::formats::LessonLine::Directive("kill 7001 7002".into()),
-    )));
+    teacher.send(Message::Lessons(LessonsMessage::RunLine(LessonLine::Directive(
+        "kill 7001 7002".into(),
+    ))));
     while teacher.phase() != PartPhase::Solved {
         teacher.turn(true);
         assert_eq!(teacher.view().slide, slide, "it was left unsolved");

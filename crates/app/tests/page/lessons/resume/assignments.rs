@@ -4,10 +4,10 @@ use super::Frame;
 use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
-use slotlab_app::formats::{Assignment, Handout, LessonLine, Submission, Task};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::formats::{Assignment, Handout, Submission, Task};
+use slotlab_app::lessons::PartPhase;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, HandOutMessage};
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonLine, LessonsMessage};
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, PageMessage, PlaybackMessage, ShareMessage,
 };

@@ -4,8 +4,7 @@ use super::Frame;
 use crate::learning::course::Tab;
 use serde_json::json;
 use slotlab_app::formats::{Assignment, Handout};
-use slotlab_app::lessons::LessonsMessage;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 use std::collections::BTreeSet;
 
 fn assignment() -> String {

@@ -5,9 +5,9 @@ use crate::learning::course::Tab;
 use crate::view;
 use serde_json::{Value, json};
 use slotlab_app::formats::{Assignment, HandIn, Handout, Submission};
-use slotlab_app::lessons::{LessonsMessage, PartPhase};
+use slotlab_app::lessons::PartPhase;
 use slotlab_ui_protocol::messages::Message;
-use slotlab_ui_protocol::messages::lessons::AssignmentMessage;
+use slotlab_ui_protocol::messages::lessons::{AssignmentMessage, LessonsMessage};
 
 const TWO_PARTS: &str = r#"---
 title: Two parts

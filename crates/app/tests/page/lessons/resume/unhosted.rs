@@ -6,10 +6,10 @@ use crate::view;
 use serde_json::{Value, json};
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
-use slotlab_app::effects::BrowserState;
-use slotlab_app::lessons::LessonsMessage;
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::BrowserState;
+use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{BrowserMessage, ConsoleMessage, Message};
 use slotlab_ui_protocol::page::Page;
 

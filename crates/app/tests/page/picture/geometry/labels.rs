@@ -1,11 +1,11 @@
 //! The labels of the nodes: none collides, and each stands outside the ring beside its own shard.
 
 use super::{Cluster, TROUBLES, Trouble, draw, faults};
-use slotlab_app::picture::stage::view::drawing::Stage;
-use slotlab_app::picture::stage::view::label_layout::Label;
-use slotlab_app::picture::stage::view::node::Disc;
 use slotlab_common::i18n::{Lang, word};
 use slotlab_common::primitives::{Rng, Seed};
+use slotlab_ui_protocol::view::disc::Disc;
+use slotlab_ui_protocol::view::labels::Label;
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// A laptop with and without its console, a phone, and two embeds.
 const SIZES: [(f64, f64); 5] =

@@ -1,12 +1,12 @@
 //! Tests that the Requests view matches the operation history and the nodes' state, at the playhead and at each hop.
 
 use crate::tab::{Tab, assert_has};
-use slotlab_app::controls::partition_draft::PartitionMessage;
 use slotlab_client_tools::client::ClientConfig;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::application::{ApplicationSpec, WorkloadKind};
 use slotlab_engine::sim::{Action, Place};
 use slotlab_ui_protocol::messages::builder::BuildMessage;
+use slotlab_ui_protocol::messages::partition::PartitionMessage;
 use slotlab_ui_protocol::messages::requests::{RequestFilter, RequestsMessage};
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, OperationMessage, PageMessage, PlaybackMessage,

@@ -8,15 +8,15 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use serde_json::{Value, json};
 use slotlab_app::Session;
 use slotlab_app::api::ArticleConnection;
-use slotlab_app::effects::{BrowserState, Effect};
-use slotlab_app::labs::sharing::embed_options::EmbedMessage;
 use slotlab_client_tools::compose::labs;
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::zip;
 use slotlab_engine::timeline::link::unpack;
 use slotlab_ui_protocol::article::Article;
+use slotlab_ui_protocol::effect::{BrowserState, Effect};
 use slotlab_ui_protocol::links::{options, split_fragment};
 use slotlab_ui_protocol::messages::builder::{BuildMessage, CreateStepsMessage};
+use slotlab_ui_protocol::messages::embedding::EmbedMessage;
 use slotlab_ui_protocol::messages::{
     ConsoleMessage, Message, Navigation, PageMessage, ShareMessage,
 };

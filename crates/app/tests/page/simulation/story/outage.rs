@@ -3,11 +3,11 @@
 use crate::tab::{Tab, assert_has};
 use crate::view;
 use slotlab_app::inspect;
-use slotlab_app::view::summary_card::StoryCard;
 use slotlab_engine::sim::Action;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage, SelectionMessage};
 use slotlab_ui_protocol::page::Topic;
 use slotlab_ui_protocol::view::card::CardKind;
+use slotlab_ui_protocol::view::story_card::StoryCard;
 
 fn without_majority(seconds: u64) -> Tab {
     let mut tab = Tab::new();

@@ -5,11 +5,12 @@ use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{
     MARGIN, MAX_DETAILED_NODES, arrow, at, label, line, rounded,
 };
-use crate::text_width::{Typeface, fit};
+use crate::text_width::fit;
 use crate::tools::builder::plan::Pairs;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::view::diagram::{Diagram, Table};
 use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// The space between the two panels.
 const PANEL_GAP: f64 = 24.0;

@@ -12,10 +12,10 @@ use crate::picture::diagrams::view::canvas::{at, line};
 use crate::simulation::requests::hops::HopKind;
 use crate::simulation::requests::index::is_typed;
 use crate::simulation::requests::text;
-use crate::text_width::{Typeface, width};
 use slotlab_client_tools::client::Library;
 use slotlab_engine::sim::history::{ClientKind, Operation, Outcome};
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 const MAX_RANGES: usize = 5;
 /// The heights of a line of text and of a row of the map, in pixels.

@@ -2,11 +2,12 @@
 //! truncated to the width that it is given.
 
 use crate::picture::diagrams::view::canvas::{at, button, label, rounded};
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::view::diagram::{Shape, Target};
 use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Rect {

@@ -8,12 +8,13 @@ use crate::formats::part_view::Detail;
 use crate::picture::diagrams::view::canvas::{NodeMark, at, described, line};
 use crate::picture::stage::view::node_facts::{self, NEW_MASTER_DURATION};
 use crate::simulation::requests::text;
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_ui_protocol::messages::requests::RequestsMessage;
 use slotlab_ui_protocol::messages::{Message, SelectionMessage};
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The heights of a card's header and of a key, in pixels.
 pub(super) const HEADER: f64 = 48.0;

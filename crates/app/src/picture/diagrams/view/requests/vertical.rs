@@ -7,9 +7,9 @@ use super::scene::Scene;
 use super::shards::{self, MAX_LISTED, NodeGroup, Shard};
 use super::{arrows, client_card};
 use crate::picture::diagrams::view::canvas::{MARGIN, at};
-use crate::text_width::width;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
+use slotlab_ui_protocol::view::width::width;
 
 /// The gap between two cards.
 const GAP: f64 = 22.0;

@@ -3,16 +3,19 @@
 use super::Source;
 use super::side_label::{self, offset_right};
 use crate::picture::diagrams::view::canvas::{arrow_path, at, label, line, pill};
-use crate::picture::stage::view::geometry::Point;
-use crate::picture::stage::view::label_layout::{Area, LabelLayout, meets_ring};
-use crate::picture::stage::view::layout::{DiscPosition, Ring};
+use crate::picture::stage::view::label_layout::{LabelLayout, meets_ring};
+use crate::picture::stage::view::layout::DiscPosition;
 use crate::simulation::requests::hops::{Hop, HopKind};
 use crate::simulation::requests::wording::RequestText;
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::view::data::{ClientDrawing, DrawnHop, HopAnimation};
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::labels::Area;
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Ring;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The diameter of a hop's number, in pixels.
 const BADGE: f64 = 17.0;

@@ -1,18 +1,17 @@
 //! Draws the client's cached slot map as a small ring, and marks and names the ranges that are wrong.
 
 use super::Source;
-use crate::picture::stage::view::drawing::Stage;
 use crate::picture::stage::view::geometry;
-use crate::picture::stage::view::label_layout::{
-    Anchor, LabelLayout, LabelLine, LabelPosition, LabelText,
-};
-use crate::picture::stage::view::node_angles::angle_of;
+use crate::picture::stage::view::label_layout::{LabelLayout, LabelPosition, LabelText};
 use crate::simulation::current_client::cached_map::{ComparedRange, compare};
 use crate::simulation::current_client::replies;
 use crate::simulation::run::view::slot_owners::hue;
-use crate::text_width::Typeface;
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::labels::{Anchor, LabelLine};
+use slotlab_ui_protocol::view::point::angle_of;
+use slotlab_ui_protocol::view::stage::Stage;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// How far the map and its marks reach beyond the client's disc, in pixels.
 pub(super) const MAP_EXTENT: f64 = 10.0;

@@ -5,10 +5,8 @@ mod map;
 mod side_label;
 mod streams;
 
-use super::client_sign::{self, ClientSign};
-use super::drawing::Stage;
-use super::geometry::Point;
-use super::label_layout::{Area, LabelLayout};
+use super::client_sign::{self};
+use super::label_layout::LabelLayout;
 use super::last_command;
 use super::layout::{DiscPosition, Layout, is_narrow};
 use super::lesson_ring::RingOptions;
@@ -21,7 +19,11 @@ use slotlab_client_tools::client::Library;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
+use slotlab_ui_protocol::view::client::ClientSign;
 use slotlab_ui_protocol::view::data::ClientDrawing;
+use slotlab_ui_protocol::view::labels::Area;
+use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// The client's disc.
 pub(super) fn client_disc(

@@ -1,7 +1,8 @@
 //! Finds room for a label beside a line.
 
-use crate::picture::stage::view::geometry::Point;
-use crate::picture::stage::view::label_layout::{Anchor, LabelPosition};
+use crate::picture::stage::view::label_layout::LabelPosition;
+use slotlab_ui_protocol::view::labels::Anchor;
+use slotlab_ui_protocol::view::point::Point;
 
 /// The point that is `by` pixels to the right of the way from `from` to `to`, measured from `at`.
 pub(super) fn offset_right(at: Point, (from, to): (Point, Point), by: f64) -> Point {

@@ -1,16 +1,17 @@
 //! Draws the client's recent attempts as a stream to each node. Its width is their share, and crosses are failures.
 
 use super::{Source, side_label};
-use crate::picture::stage::view::drawing::Stage;
-use crate::picture::stage::view::label_layout::{Area, LabelLayout, LabelLine, LabelText};
+use crate::picture::stage::view::label_layout::{LabelLayout, LabelText};
 use crate::simulation::current_client::streams::{Stream, percent};
 use crate::simulation::run::view::slot_owners::hue;
-use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::text;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::view::data::StreamBand;
+use slotlab_ui_protocol::view::labels::{Area, LabelLine};
 use slotlab_ui_protocol::view::point::Point;
+use slotlab_ui_protocol::view::stage::Stage;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 use std::cmp::Reverse;
 
 /// With more shards, only the failing and the busiest streams are drawn, and this many at most.

@@ -6,20 +6,20 @@ use super::wording::text_with_count;
 use crate::controls::pins::view::RingLabel;
 use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{at, label, line, pill};
-use crate::picture::stage::view::geometry::Point;
-use crate::picture::stage::view::label_layout::{
-    Anchor, Area, Label, LabelLayout, LabelLine, LabelPosition, LabelText, square,
-};
+use crate::picture::stage::view::label_layout::{LabelLayout, LabelPosition, LabelText, square};
 use crate::picture::stage::view::layout::is_narrow;
-use crate::picture::stage::view::node_angles::angle_of;
-use crate::picture::stage::view::ring::{KeyTick, outside_slot, radial_line};
+use crate::picture::stage::view::ring::{outside_slot, radial_line};
 use crate::simulation::requests::text::argument;
-use crate::text_width::{Typeface, fit, width};
+use crate::text_width::fit;
 use slotlab_common::i18n::{text, word};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::slot::hash_tag;
 use slotlab_ui_protocol::view::data::{Column, DataRing, KeyMark, KeyScale, PinButton};
+use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
+use slotlab_ui_protocol::view::point::{Point, angle_of};
+use slotlab_ui_protocol::view::ring::KeyTick;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 const BADGE_HEIGHT: f64 = 24.0;
 /// The radius of the circle around a selected key.

@@ -7,12 +7,13 @@ use crate::controls::keys::{DEFAULT_PATTERN, actions};
 use crate::lessons::view::first_steps;
 use crate::picture::diagrams::view::canvas::{at, label};
 use crate::picture::stage::view::client_sign;
-use crate::picture::stage::view::label_layout::{Area, LabelLayout};
-use crate::text_width::{Typeface, width};
+use crate::picture::stage::view::label_layout::LabelLayout;
 use slotlab_client_tools::key_set::KeySet;
 use slotlab_common::i18n::word;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::data::{AddButton, DataRing};
+use slotlab_ui_protocol::view::labels::Area;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The font sizes of the two lines, each of which has a class in the style sheet. Zero omits the line.
 const SIZES: [(f64, f64); 5] =

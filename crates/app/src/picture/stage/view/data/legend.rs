@@ -4,12 +4,13 @@ use super::marks;
 use super::source::Source;
 use crate::numbers::with_separators;
 use crate::picture::diagrams::view::canvas::{at, label};
-use crate::picture::stage::view::label_layout::{Area, LabelLayout};
+use crate::picture::stage::view::label_layout::LabelLayout;
 use crate::simulation::requests::index::is_typed;
-use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::{text, word};
 use slotlab_ui_protocol::view::data::{DataRing, KeyMark, KeyScale};
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::labels::Area;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// The width of a mark and the space after it, in pixels.
 const INDENT: f64 = 16.0;

@@ -1,7 +1,7 @@
 //! The path data of dots and bars.
 
-use crate::picture::stage::view::geometry::Point;
 use slotlab_ui_protocol::view::data::KeyMark;
+use slotlab_ui_protocol::view::point::Point;
 
 /// A dot's shape, relative to its centre.
 pub(super) fn outline(mark: KeyMark, radius: f64) -> String {

@@ -14,9 +14,8 @@ mod shards;
 mod source;
 pub(crate) mod wording;
 
-use super::drawing::{self, Stage};
-use super::label_layout::{Area, LabelLayout};
-use super::layout::Ring;
+use super::drawing::{self};
+use super::label_layout::LabelLayout;
 use super::lesson_ring::RingOptions;
 use super::node_text::LabelSource;
 use super::node_text::NodeDetails;
@@ -30,6 +29,8 @@ use columns::Columns;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::view::bar::{ControlTab, Section};
 use slotlab_ui_protocol::view::data::{ClientDrawing, DataRing, DataView};
+use slotlab_ui_protocol::view::labels::Area;
+use slotlab_ui_protocol::view::stage::{Ring, Stage};
 use source::Source;
 
 /// The size of the text that "Hash a key" writes in the centre, in pixels.

@@ -3,7 +3,7 @@
 use super::columns::{Bin, Columns};
 use super::marks;
 use super::source::{Source, slot};
-use crate::picture::stage::view::geometry::{self, Point};
+use crate::picture::stage::view::geometry::{self};
 use slotlab_common::primitives::Slot;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::key_census::status::{KeyState, KeyStatus};
@@ -12,6 +12,7 @@ use slotlab_ui_protocol::view::data::{
 };
 use slotlab_ui_protocol::view::diagram::Shape;
 use slotlab_ui_protocol::view::key_layout::{Bars, MIN_SEGMENT, Stacks};
+use slotlab_ui_protocol::view::point::Point;
 
 struct Plot<'a> {
     source: &'a Source<'a>,

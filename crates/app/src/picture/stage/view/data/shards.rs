@@ -1,17 +1,18 @@
 //! The shards on the ring: hollow arcs, movable boundaries, and the paths of keys.
 
 use super::source::Source;
-use crate::picture::stage::view::drawing::Stage;
 use crate::picture::stage::view::geometry::{self, Chord};
-use crate::picture::stage::view::label_layout::{LabelLayout, LabelLine, LabelText, around};
-use crate::picture::stage::view::node_angles::angle_of;
+use crate::picture::stage::view::label_layout::{LabelLayout, LabelText, around};
 use crate::picture::stage::view::ring;
 use crate::simulation::run::view::slot_owners::OwnedSlots;
-use crate::text_width::Typeface;
 use slotlab_common::i18n::text;
 use slotlab_engine::sim::availability::SlotStatus;
 use slotlab_ui_protocol::view::data::{Boundary, Transfer};
 use slotlab_ui_protocol::view::diagram::Shape;
+use slotlab_ui_protocol::view::labels::LabelLine;
+use slotlab_ui_protocol::view::point::angle_of;
+use slotlab_ui_protocol::view::stage::Stage;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// More boundaries would be too close to be dragged.
 const MAX_BOUNDARIES: usize = 32;

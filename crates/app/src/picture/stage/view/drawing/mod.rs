@@ -5,12 +5,8 @@
 
 pub mod slot_selection;
 
-pub use slotlab_ui_protocol::view::stage::Stage;
-
-use super::label_layout::{Area, LabelLayout};
+use super::label_layout::LabelLayout;
 use super::layout::Density;
-use super::node::{Disc, DiscMark};
-use super::replication_links::SlotConnector;
 use super::scene::Scene;
 use super::{geometry, network_rules, node, replication_links, ring};
 use crate::simulation::run::view::slot_owners;
@@ -19,6 +15,10 @@ use slotlab_common::i18n::{text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::Place;
 use slotlab_engine::sim::availability::SlotStatus;
+use slotlab_ui_protocol::view::connectors::SlotConnector;
+use slotlab_ui_protocol::view::disc::{Disc, DiscMark};
+use slotlab_ui_protocol::view::labels::Area;
+use slotlab_ui_protocol::view::stage::Stage;
 
 /// Arcs, nodes, links and network rules, with no other text than that of the rules.
 /// The client runs at `client`, and the nodes that are `involved` in its request keep their discs.

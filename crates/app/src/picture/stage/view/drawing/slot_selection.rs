@@ -1,18 +1,16 @@
 //! Draws the slots that the user has picked up from the ring: their outline, the drag text, and the card that asks for
 //! the target master.
 
-pub use slotlab_ui_protocol::view::slot_selection::{MoveCard, SlotSelectionView};
-
 use crate::controls::slot_selection::{DEFAULT_SELECTION_SIZE, SlotSelection};
 use crate::controls::view::node_menu;
 use crate::picture::stage::view::geometry;
-use crate::picture::stage::view::geometry::Point;
-use crate::picture::stage::view::node_angles::angle_of;
 use crate::picture::stage::view::scene::Scene;
 use slotlab_common::i18n::{Arg, text, word};
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 use slotlab_ui_protocol::messages::{Message, OperationMessage};
+use slotlab_ui_protocol::view::point::{Point, angle_of};
+use slotlab_ui_protocol::view::slot_selection::{MoveCard, SlotSelectionView};
 
 /// The height of a card with some masters, in pixels; with many it scrolls.
 const HEIGHT: f64 = 300.0;

@@ -3,12 +3,12 @@
 //! A message gets one caption however many nodes receive it, and the caption does not move with the packet. A caption
 //! never covers anything. If there is no free position it is omitted, since the packet's tooltip has the same text.
 
-pub(crate) use slotlab_ui_protocol::view::packets::PacketCaption;
-
 use super::{VisiblePacket, route};
-use crate::picture::stage::view::label_layout::{LabelLine, LabelText, around};
+use crate::picture::stage::view::label_layout::{LabelText, around};
 use crate::picture::stage::view::packet_routes::PacketRouter;
-use crate::text_width::Typeface;
+use slotlab_ui_protocol::view::labels::LabelLine;
+use slotlab_ui_protocol::view::packets::PacketCaption;
+use slotlab_ui_protocol::view::width::Typeface;
 
 /// Provides the texts for a packet.
 pub(crate) trait PacketTexts {

@@ -4,12 +4,13 @@
 use crate::Session;
 use crate::formats::part_view;
 use crate::picture::stage::view::node_facts::promoted_at;
+use crate::simulation::run::Run;
 use crate::simulation::run::story_steps::Pace;
-use crate::simulation::run::{FADE_OUT_US, Run};
 use slotlab_common::model::message::MessageKind;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::client::application::traffic;
 use slotlab_engine::sim::{PacketInfo, PacketKind, Place};
+use slotlab_ui_protocol::view::packets::FADE_OUT_US;
 
 /// More recent requests than this count as a bulk write.
 const MAX_REQUESTS: usize = 12;

@@ -6,17 +6,14 @@
 pub(crate) mod captions;
 pub(crate) mod filter;
 
-pub(crate) use slotlab_ui_protocol::view::packets::{
-    ArrivedPacket, Flight, Glyph, Packets, Traffic,
-};
-
-use super::geometry::Point;
 use super::packet_path::PacketPath;
 use super::packet_routes::PacketRouter;
 use captions::PacketTexts;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::Place;
+use slotlab_ui_protocol::view::packets::{ArrivedPacket, Flight, Glyph, Packets, Traffic};
+use slotlab_ui_protocol::view::point::Point;
 
 /// The data needed to draw one packet.
 #[derive(Clone, Copy, PartialEq, Debug)]

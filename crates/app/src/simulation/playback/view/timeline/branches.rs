@@ -4,19 +4,18 @@
 //! ones are drawn. The others can be reached by cycling through them or from a list. A branch keeps its number,
 //! whichever one is current.
 
-pub use slotlab_ui_protocol::view::branches::{BranchChoice, BranchesLabel, OtherBranch};
-
 use std::cell::LazyCell;
 
-use super::marks::TrackMark;
+use super::marks;
 use super::run_names::Names;
-use super::{TimelineView, marks};
 use crate::Session;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
-use slotlab_common::i18n::{Arg, text};
+use slotlab_common::i18n::{Arg, seconds, text};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::timeline::BranchView;
+use slotlab_ui_protocol::view::branches::{BranchChoice, BranchesLabel, OtherBranch};
+use slotlab_ui_protocol::view::marks::TrackMark;
+use slotlab_ui_protocol::view::timeline::TimelineView;
 /// The y coordinate of the first other branch, in pixels. It leaves room for the row of an application's writes.
 const FIRST_BRANCH_Y: f64 = 84.0;
 /// The distance between two branch lines, in pixels.

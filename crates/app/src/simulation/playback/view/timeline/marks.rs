@@ -4,18 +4,16 @@
 //! Invariant: marks never overlap. Where there is no room, the most important one stays and names the others, which
 //! reappear when the user zooms in.
 
-pub use slotlab_ui_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
-
-use super::TimelineView;
 use crate::simulation::narration::chapter_symbols;
 use crate::simulation::narration::view::operation;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use crate::simulation::run::branch_state::BranchData;
-use slotlab_common::i18n::{Arg, Lang, text};
+use slotlab_common::i18n::{Arg, Lang, seconds, text};
 use slotlab_common::primitives::order::Arrange;
 use slotlab_common::primitives::{Slot, Time};
 use slotlab_engine::sim::SlotAvailability;
+use slotlab_ui_protocol::view::marks::{DisruptionKind, DisruptionSpan, TrackMark};
+use slotlab_ui_protocol::view::timeline::TimelineView;
 
 /// The minimum distance between two marks, in pixels.
 const MIN_MARK_DISTANCE: f64 = 20.0;

@@ -8,13 +8,12 @@ pub mod marks;
 mod run_names;
 pub mod writes;
 
-pub use slotlab_ui_protocol::view::timeline::TimelineView;
-
 use crate::Session;
 use crate::simulation::run::Run;
-use crate::text_width::{Typeface, width};
 use slotlab_common::i18n::word;
 use slotlab_common::primitives::Time;
+use slotlab_ui_protocol::view::timeline::TimelineView;
+use slotlab_ui_protocol::view::width::{Typeface, width};
 
 /// Builds the timeline.
 pub fn draw(session: &Session) -> TimelineView {

@@ -4,10 +4,9 @@
 use std::collections::BTreeMap;
 
 use crate::simulation::narration::view::log_sentence;
-use crate::simulation::playback::view::time_format::seconds;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_importance::{Importance, importance};
-use slotlab_common::i18n::{Arg, Lang, text};
+use slotlab_common::i18n::{Arg, Lang, seconds, text};
 use slotlab_common::primitives::Time;
 use slotlab_common::primitives::order::Gather;
 use slotlab_engine::sim::{Entry, EntryKind, EntrySource};

@@ -3,9 +3,6 @@
 //! Invariant: where writes are too close to tell apart, the worst outcome is shown. The row appears once an application
 //! writes.
 
-pub use slotlab_ui_protocol::view::writes::{WriteResult, WritesRow};
-
-use super::TimelineView;
 use crate::Session;
 use crate::simulation::application::view::wording;
 use crate::simulation::run::Run;
@@ -14,7 +11,8 @@ use crate::simulation::run::log_index::until;
 use slotlab_common::i18n::{Arg, Lang, text};
 use slotlab_engine::sim::access::lacks_writes;
 use slotlab_engine::sim::history::{Operation, Outcome};
-use slotlab_ui_protocol::view::writes::FlaggedWrites;
+use slotlab_ui_protocol::view::timeline::TimelineView;
+use slotlab_ui_protocol::view::writes::{FlaggedWrites, WriteResult, WritesRow};
 
 /// The outcome of a write. `None` while the client waits, or if it was stopped before sending.
 fn result_of(write: &Operation) -> Option<WriteResult> {

@@ -7,10 +7,12 @@ use super::super::downloads::roster_message;
 use super::super::handed_out::new_exercise;
 use super::super::{Teacher, assigned, digest, file, hand};
 use crate::view;
-use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
-use slotlab_app::effects::Effect;
 use slotlab_app::formats::seed_of;
 use slotlab_common::primitives::{Rng, Seed};
+use slotlab_ui_protocol::effect::Effect;
+use slotlab_ui_protocol::messages::classroom::{
+    ClassroomMessage, GradebookMessage, HandOutMessage,
+};
 use slotlab_ui_protocol::messages::feedback::FeedbackMessage;
 use slotlab_ui_protocol::messages::roster::RosterMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
