@@ -190,6 +190,9 @@ fn a_working_cluster_does_not_pass_beside_services_that_docker_cannot_start() {
         (awaited(PORT_7001, "curl localhost:7001 || exit 1"), "curl: not found"),
         (awaited(PORT_7001, "[NONE]"), "no health check"),
         (two_networks("10.5.1.0/24"), "overlaps"),
+        (two_networks("10.6.0.0/24, gateway: 10.7.0.1"), "10.7.0.1 is not in"),
+        (service("redis", "extra_hosts: ['db:other']"), "value of “extra_hosts”"),
+        (service("redis", "mem_limit: 512"), "value of “mem_limit”"),
     ] {
         assert_exits("docker", &bitnami("redis", OPEN, OPEN, &more), cause);
     }
@@ -216,7 +219,11 @@ fn services_that_may_start_get_no_error() {
         awaited(PORT_7001, "redis-cli -p `echo 7001` ping"),
         awaited(PORT_7001, "redis-cli ping || redis-cli -p 7001 ping"),
         awaited(PORT_7001, "redis-cli -h a ping"),
-        two_networks("10.6.0.0/24"),
+        two_networks("10.6.0.0/24, gateway: 10.6.0.254"),
+        service("busybox", "network_mode: 'container:vpn'"),
+        service("redis", "extra_hosts: ['a:host-gateway', 'b=[::1]', 'c:::1'], dns: 1.1.1.1"),
+        service("redis", "mem_limit: 1g, deploy: {resources: {limits: {memory: 1024M}}}"),
+        service("redis", "security_opt: [a]") + "  h: {extends: g, security_opt: [a]}\n",
     ] {
         let (_, printed) = check("may-start", &bitnami("redis", OPEN, OPEN, &more));
         assert!(!printed.contains("error:"), "{more}{printed}");
@@ -270,6 +277,19 @@ fn keys_and_types_that_compose_refuses_are_reported() {
         ("depends_on: [h]}\n  h: {image: redis, profiles: [other]", "no service h"),
         ("ulimits: {nofile: {soft: 65535}}", "has no “hard”"),
         ("network_mode: host, networks: [default]", "cannot be combined"),
+        ("volumes: ['']", "value for “volumes”"),
+        ("depends_on: [a, a]", "already listed"),
+        ("container_name: g", "value of “container_name”"),
+        ("pull_policy: IfNotPresent", "value of “pull_policy”"),
+        ("extra_hosts: [db]", "value of “extra_hosts”"),
+        ("ports: ['7000: 6379']", "value of “ports”"),
+        ("attach: 1", "value of “attach”"),
+        ("dns: [null]", "“dns”; expected: text"),
+        ("mem_limit: '${UNSET_LIMIT}'", "value of “mem_limit”"),
+        ("mem_limit: 1g, deploy: {resources: {limits: {memory: 2g}}}", "cannot be combined"),
+        ("volumes_from: [z]", "no service z"),
+        ("tty: true}\nsecrets: {s: {name: s}", "has no “file”"),
+        ("tty: true}\nvolumes: {v: {external: true, driver: local}", "cannot be combined"),
     ] {
         assert_exits("schema", &beside_one_server(&service("redis", settings)), cause);
     }
@@ -286,6 +306,9 @@ fn bad_names_hidden_directives_and_files_that_a_folder_lacks_are_reported() {
         (service("redis", "volumes: ['./conf:conf']"), "value of “volumes”"),
         (service("docker.io/library/redis", "command: redis-sever"), "needs redis-sever"),
         (service("redis", "command: /start.sh"), "/start.sh"),
+        (service("redis:7.4", "command: --set-max-listpack-value many"), "set-max-listpack-value"),
+        (service("redis:8", "command: --lookahead 0"), "must be between 1"),
+        (service("valkey/valkey", "command: --log-format yaml"), "log-format"),
         (service("redis:7.0", "command: --watchdog-period 500ms"), "parsed into an"),
         (service("redis:7.0", "command: --watchdog-period -1"), "must be between 0"),
         (service("redis:7.0", "command: --use-exit-on-panic true"), "must be 'yes'"),

@@ -276,6 +276,8 @@ codes! {
     KeyMissing = Error "key-missing";
     /// A service has both `{key}` and `{other}`, which exclude each other.
     KeyConflict = Error "key-conflict";
+    /// A list has `{item}` twice, first on line `{first}`.
+    DuplicateItem = Error "duplicate-item";
     /// The containers of `{service}` exit at the start with `{code}`, after printing `{text}`.
     ContainerExits = Error "container-exits";
     /// The server of `{service}` never starts, although no container has exited.

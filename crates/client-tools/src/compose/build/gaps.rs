@@ -49,6 +49,7 @@ pub(super) fn record(
             it.service.file_limit.as_ref().map(|it| gap_at(GapKind::Setting, &it.at, &it.value)),
             unread_config(it, built),
             unseen_setup(it, built),
+            outside_network(it, planned).filter(|_| inputs.running.is_none()),
             mixed_versions(it, &releases),
             tmpfs(it, built, project),
             storage(it, built),
@@ -124,6 +125,14 @@ fn unseen_setup(it: &PlannedContainer, built: &BuiltServer) -> Option<ServerGap>
         (build, _) => (&build.as_ref()?.at, "build".into()),
     };
     is_unknown.then(|| gap_at(GapKind::Setting, at, &what))
+}
+
+/// The network of a container outside the project is unknown.
+fn outside_network(it: &PlannedContainer, planned: &[PlannedContainer]) -> Option<ServerGap> {
+    let mode = it.service.network_mode.as_ref()?;
+    let name = mode.value.strip_prefix("container:")?;
+    let is_outside = planned.iter().all(|other| other.name != name);
+    is_outside.then(|| gap_at(GapKind::Setting, &mode.at, &format!("network_mode: {}", mode.value)))
 }
 
 fn is_inside(path: &str, folder: &str) -> bool {

@@ -41,7 +41,7 @@ impl Namespaces {
             networks.reserve(service, diagnostics);
         }
         let origins: Vec<Origin> =
-            (0..planned.len()).map(|ix| origin(ix, planned, diagnostics)).collect();
+            (0..planned.len()).map(|ix| origin(ix, planned, networks, diagnostics)).collect();
         let has_own_network = origins.iter().map(|it| matches!(it, Origin::Own)).collect();
         let mut namespaces = Namespaces {
             list: Vec::new(),
@@ -199,7 +199,12 @@ fn new_namespace(ix: usize, it: &PlannedContainer) -> Namespace {
     Namespace { owner: Some(ContainerIx(ix as u16)), names, ..Namespace::host() }
 }
 
-fn origin(ix: usize, planned: &[PlannedContainer], diagnostics: &mut Diagnostics) -> Origin {
+fn origin(
+    ix: usize,
+    planned: &[PlannedContainer],
+    networks: &Networks,
+    diagnostics: &mut Diagnostics,
+) -> Origin {
     let service = planned[ix].service;
     let Some(mode) = &service.network_mode else { return Origin::Own };
     let other = match mode.value.as_str() {
@@ -214,6 +219,14 @@ fn origin(ix: usize, planned: &[PlannedContainer], diagnostics: &mut Diagnostics
     };
     match other.filter(|&other| other != ix) {
         Some(other) => Origin::Container(other),
+        None if other.is_none()
+            && mode.value.starts_with("container:")
+            && !networks.knows_other_containers() =>
+        {
+            let key = [("key", format!("network_mode: {}", mode.value))];
+            diagnostics.add(&mode.at, DiagnosticCode::KeyIgnored, key);
+            Origin::None
+        }
         None => {
             let name = mode.value.rsplit(':').next().unwrap_or_default();
             diagnostics.add(&mode.at, DiagnosticCode::ServiceMissing, [("name", name.into())]);

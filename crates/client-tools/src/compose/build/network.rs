@@ -113,6 +113,11 @@ impl<'a> Networks<'a> {
         networks
     }
 
+    /// Whether the containers outside the project are known.
+    pub(super) fn knows_other_containers(&self) -> bool {
+        self.running.is_some()
+    }
+
     /// The namespace owned by the running container with this name.
     fn running_namespace(&self, container: &str) -> Option<&'a Namespace> {
         let spec = self.running?;
@@ -336,6 +341,12 @@ fn configured(
     services: &[&ComposeService],
     diagnostics: &mut Diagnostics,
 ) -> Network {
+    if let (Some(gateway), Some(text)) = (def.gateway, &def.subnet)
+        && !overlap((gateway, 32), (network.subnet, network.prefix))
+    {
+        let args = [("address", gateway.to_string()), ("subnet", text.value.clone())];
+        diagnostics.add(&text.at, DiagnosticCode::AddressOutside, args);
+    }
     let attachments = services.iter().flat_map(|service| &service.networks);
     let mut fixed = attachments.filter_map(|attachment| attachment.address.as_ref());
     if let Some(gateway) = def.gateway.filter(|ip| is_host_address(&network, *ip))

@@ -7,7 +7,7 @@ use super::{BuildInputs, PlannedContainer, paths};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
-use crate::compose::host_paths::{HOME, ROOT_VARIABLE, is_absolute};
+use crate::compose::host_paths::is_absolute;
 use crate::compose::model::mounts::MountSource;
 use crate::compose::model::{ComposeService, Project};
 use slotlab_common::model::config::ConfigError;
@@ -61,7 +61,7 @@ pub(super) fn check_definitions(
         }
         let is_cut = |name: &str| name.ends_with(':') || name.is_empty() && service.build.is_none();
         if let Some(image) =
-            service.image.as_ref().filter(|it| is_on_disk(inputs) && is_cut(&it.value))
+            service.image.as_ref().filter(|it| inputs.env.is_on_disk() && is_cut(&it.value))
         {
             let args = vec![("key", "image".to_owned()), ("example", "redis:7.4".to_owned())];
             diagnostics.report(&image.at, DiagnosticCode::ValueInvalid, args);
@@ -96,15 +96,12 @@ pub(super) fn check_definitions(
     }
 }
 
-/// Only a folder on disk is complete. A link leaves out the files and variables that its run does not read.
-fn is_on_disk(inputs: &BuildInputs) -> bool {
-    inputs.env.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME))
-}
-
 /// Whether the project certainly has no file or folder at this path of the host.
 fn is_missing(inputs: &BuildInputs, path: &str) -> bool {
     let exists = |path: String| inputs.files.iter().any(|it| Path::new(it.0).starts_with(&path));
-    is_on_disk(inputs) && !is_absolute(path) && normalize_path(path).is_some_and(|it| !exists(it))
+    inputs.env.is_on_disk()
+        && !is_absolute(path)
+        && normalize_path(path).is_some_and(|it| !exists(it))
 }
 
 /// The directive at which the server exits, and what it prints.
@@ -180,12 +177,15 @@ fn tls_error(
         .find_map(|name| Some((name, missing_file(container, built, inputs, &value(name)?)?)))
 }
 
-/// A `rename-command` or `loadmodule` at which the server exits.
+/// A `rename-command`, a `loadmodule` or a directive of a newer version at which the server exits.
 fn command_error<'a>(
     container: &PlannedContainer,
     built: &'a BuiltServer,
     inputs: &BuildInputs,
 ) -> Option<(&'a FilePlace, &'static str, String)> {
+    if let Some((name, at, reason)) = &built.loaded.refused_newer {
+        return Some((at, name, reason.clone()));
+    }
     if let Some((at, reason)) =
         built.loaded.refused_rename().filter(|_| is_official_image(container))
     {

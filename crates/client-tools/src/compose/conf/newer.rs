@@ -1,8 +1,8 @@
 //! Directives that servers accept beyond Slotlab's table for Redis 7.0.15, by version.
 //!
 //! The names are those that CONFIG GET returns in Redis 7.0.15, 7.2.11, 7.4.7 and 8.8.0 and in Valkey 9.1.0, including
-//! hidden ones. Any minor version of Redis 8 or Valkey gets the list of its whole family. Only the values of 7.0.15
-//! are validated.
+//! hidden ones. Any minor version of Redis 8 or Valkey gets the list of its whole family.
+//! Their values are validated by the table of the simulated version.
 
 use crate::compose::image::ServerVersion::{self, Redis8, Redis70, Redis72, Redis74, Valkey};
 use slotlab_common::model::config::ConfigError;

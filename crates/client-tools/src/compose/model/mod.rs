@@ -2,12 +2,13 @@
 //!
 //! This module only parses. Resolving names, paths and commands is left to `build`.
 
+mod consistency;
 pub(super) mod fields;
 pub(super) mod mounts;
 pub(super) mod ports;
 mod schema;
 mod service;
-mod values;
+mod value_type;
 
 use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
@@ -99,7 +100,8 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
         })
         .collect();
     let create_output = field(root, CREATE_OUTPUT, diagnostics);
-    schema::check(root, diagnostics);
+    schema::check(root, env.is_on_disk(), diagnostics);
+    consistency::check(root, diagnostics);
     Some(Project {
         name,
         services,

@@ -1,157 +1,284 @@
-//! Reports keys and types that the schema of Compose 5.5.1 refuses, also where the simulation reads nothing.
+//! Reports keys and values that Compose 5.5.1 refuses, also where the simulation reads nothing.
 
 use super::fields::report_wrong_type;
+use super::value_type::ValueType::{self, *};
+use super::value_type::is_identifier;
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
-use crate::compose::yaml::{YamlKind, YamlStyle, YamlValue};
+use crate::compose::yaml::{YamlKind, YamlValue};
+use std::collections::BTreeMap;
 
-/// Each row has paths, the types that it allows, and the keys below those paths that take them.
+/// Paths, the allowed types, and the keys below those paths that take them.
 ///
-/// The types are `t` for text, `s` for any scalar, `l` for a list, `m` for a mapping and `0` for null. The key `*` is
-/// any name, and `-` is an item of a list. What is below a path without rows is not checked.
+/// The key `*` is any name, and `-` is an item of a list. In a path, `S` is short for `services.*`. Where there is no
+/// row, an item is text, and a mapping holds scalars or nulls under any names.
+type Row = (&'static str, &'static [ValueType], &'static str);
+
+const LIMITS: &str = "S.deploy.resources.limits S.deploy.resources.reservations";
+const UPDATES: &str = "S.deploy.update_config S.deploy.rollback_config";
+const DEVICES: &str = "S.gpus.- S.deploy.resources.reservations.devices.-";
+const HOOKS: &str = "S.pre_start.- S.post_start.- S.pre_stop.- S.develop.watch.-.exec";
+const RATES: &str = "S.blkio_config.device_read_bps.- S.blkio_config.device_read_iops.- \
+    S.blkio_config.device_write_bps.- S.blkio_config.device_write_iops.-";
+const FILE_MOUNTS: &str = "S.configs.- S.secrets.- S.build.secrets.-";
+const DEFINITIONS: &str = "networks.* volumes.* configs.* secrets.*";
+
 #[rustfmt::skip]
-const KEYS: &[(&str, &str, &str)] = &[
-    ("", "t", "version name"),
-    ("", "l", "include"),
-    ("", "m", "services networks volumes configs secrets models"),
-    ("services configs secrets", "m", "*"),
-    ("networks volumes services.*.networks", "m0", "*"),
-    ("services.*", "t", "cgroup cgroup_parent container_name cpuset domainname hostname image ipc isolation \
-        mac_address network_mode pid platform pull_policy pull_refresh_after restart runtime stop_grace_period \
-        stop_signal user uts userns_mode working_dir"),
-    ("services.*", "s", "attach cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares \
-        cpus init mem_limit mem_reservation mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit \
-        privileged read_only scale shm_size stdin_open tty use_api_socket"),
-    ("services.*", "l", "cap_add cap_drop configs device_cgroup_rules devices dns_opt expose external_links \
-        group_add links ports post_start pre_start pre_stop profiles secrets security_opt volumes volumes_from"),
-    ("services.*", "m", "blkio_config credential_spec healthcheck logging provider storage_opt ulimits"),
-    ("services.*", "lm", "depends_on networks"),
-    ("services.*", "ml", "annotations environment extra_hosts labels models sysctls"),
-    ("services.*", "lt", "dns dns_search env_file gpus label_file tmpfs"),
-    ("services.*", "lt0", "command entrypoint"),
-    ("services.*", "tm", "build extends"),
-    ("services.*", "m0", "deploy develop"),
-    ("services.*.command services.*.entrypoint services.*.healthcheck.test services.*.environment \
-        services.*.depends_on services.*.networks", "t", "-"),
-    ("services.*.ports", "sm", "-"),
-    ("services.*.ports.-", "s", "name mode host_ip target published protocol app_protocol"),
-    ("services.*.volumes services.*.configs services.*.secrets services.*.env_file", "tm", "-"),
-    ("services.*.volumes.-", "s", "type source target read_only consistency"),
-    ("services.*.volumes.-", "m", "bind volume tmpfs image"),
-    ("services.*.configs.- services.*.secrets.-", "s", "source target uid gid mode"),
-    ("services.*.env_file.-", "s", "path format required"),
-    ("services.*.build", "s", "context dockerfile dockerfile_inline isolation network no_cache privileged \
-        provenance pull sbom shm_size target"),
-    ("services.*.build", "mlt", "additional_contexts args cache_from cache_to entitlements extra_hosts labels \
-        no_cache_filter platforms secrets ssh tags ulimits"),
-    ("services.*.depends_on", "m", "*"),
-    ("services.*.depends_on.*", "s", "condition required restart"),
-    ("services.*.deploy", "s", "mode endpoint_mode replicas"),
-    ("services.*.deploy", "m", "resources restart_policy placement rollback_config update_config"),
-    ("services.*.deploy", "ml", "labels"),
-    ("services.*.deploy.resources", "m", "limits reservations"),
-    ("services.*.deploy.resources.limits", "s", "pids"),
-    ("services.*.deploy.resources.reservations", "l", "devices generic_resources"),
-    ("services.*.deploy.resources.limits services.*.deploy.resources.reservations", "s", "cpus"),
-    ("services.*.deploy.resources.limits services.*.deploy.resources.reservations", "t", "memory"),
-    ("services.*.deploy.restart_policy", "s", "condition delay max_attempts window"),
-    ("services.*.healthcheck", "s", "disable interval retries timeout start_period start_interval"),
-    ("services.*.healthcheck", "lt", "test"),
-    ("services.*.logging", "t", "driver"),
-    ("services.*.logging", "m", "options"),
-    ("services.*.networks.*", "s", "interface_name ipv4_address ipv6_address mac_address priority gw_priority"),
-    ("services.*.networks.*", "l", "aliases link_local_ips"),
-    ("services.*.ulimits", "sm", "*"),
-    ("services.*.ulimits.*", "s", "soft hard"),
-    ("networks.* volumes.* configs.* secrets.*", "s", "name"),
-    ("networks.* volumes.* configs.* secrets.*", "sm", "external"),
-    ("networks.* volumes.* configs.* secrets.*", "ml", "labels"),
-    ("networks.* volumes.* secrets.* networks.*.ipam", "t", "driver"),
-    ("networks.* volumes.* secrets.* services.*.networks.*", "m", "driver_opts"),
-    ("configs.* secrets.*", "t", "environment file template_driver"),
-    ("configs.*", "t", "content"),
-    ("networks.*", "s", "attachable enable_ipv4 enable_ipv6 internal"),
-    ("networks.*", "m", "ipam"),
-    ("networks.*.ipam", "l", "config"),
-    ("networks.*.ipam", "m", "options"),
-    ("networks.*.ipam.config", "m", "-"),
-    ("networks.*.ipam.config.-", "tm", "subnet ip_range gateway aux_addresses"),
+const KEYS: &[Row] = &[
+    ("", &[Text], "version name"),
+    ("", &[List], "include"),
+    ("", &[Map], "services networks volumes configs secrets models"),
+    ("services configs secrets models S.depends_on", &[Map], "*"),
+    ("networks volumes S.networks", &[Map, Null], "*"),
+    ("S", &[Text], "cgroup_parent cpuset domainname hostname ipc isolation mac_address network_mode pid platform \
+        pull_refresh_after restart runtime stop_signal user uts userns_mode working_dir"),
+    ("S", &[Bool], "attach init oom_kill_disable privileged read_only stdin_open tty use_api_socket"),
+    ("S", &[Count], "cpu_count cpu_percent scale"),
+    ("S", &[Integer], "oom_score_adj"),
+    ("S", &[Number], "cpu_period cpu_quota cpu_rt_period cpu_rt_runtime cpu_shares cpus pids_limit"),
+    ("S", &[Size], "mem_limit mem_reservation mem_swappiness memswap_limit shm_size"),
+    ("S", &[Duration], "stop_grace_period"),
+    ("S", &[Image], "image"),
+    ("S", &[ContainerName], "container_name"),
+    ("S", &[PullPolicy], "pull_policy"),
+    ("S", &[OneOf("host private")], "cgroup"),
+    ("S", &[List], "cap_add cap_drop configs devices dns_opt expose links ports post_start pre_start pre_stop \
+        profiles secrets volumes"),
+    ("S", &[Set], "device_cgroup_rules external_links group_add security_opt volumes_from"),
+    ("S", &[Map], "blkio_config credential_spec healthcheck logging provider storage_opt ulimits"),
+    ("S", &[Set, Map], "depends_on networks"),
+    ("S", &[Map, List], "annotations environment extra_hosts labels models sysctls"),
+    ("S", &[List, Text], "dns_search env_file label_file tmpfs"),
+    ("S", &[List, Address], "dns"),
+    ("S", &[List, OneOf("all")], "gpus"),
+    ("S", &[List, Text, Null], "command entrypoint"),
+    ("S", &[Text, Map], "build extends"),
+    ("S", &[Map, Null], "deploy develop"),
+    ("S.dns", &[Address], "-"),
+    ("S.expose S.group_add", &[Text, Integer], "-"),
+    ("S.extra_hosts S.build.extra_hosts", &[HostEntry], "-"),
+    ("S.extra_hosts S.build.extra_hosts", &[HostAddress, List], "*"),
+    ("S.ports", &[PortMapping, Map], "-"),
+    ("S.ports.-", &[Scalar], "target"),
+    ("S.ports.-", &[Text, Integer], "published"),
+    ("S.ports.-", &[Text], "name mode host_ip protocol app_protocol"),
+    ("S.volumes S.configs S.secrets S.build.secrets S.env_file S.devices", &[Name, Map], "-"),
+    ("S.volumes.-", &[OneOf("bind volume tmpfs cluster npipe image")], "type"),
+    ("S.volumes.-", &[Text], "source target consistency"),
+    ("S.volumes.-", &[Bool], "read_only"),
+    ("S.volumes.-", &[Map], "bind volume tmpfs image"),
+    ("S.volumes.-.bind", &[Text], "propagation"),
+    ("S.volumes.-.bind", &[Bool], "create_host_path"),
+    ("S.volumes.-.bind", &[OneOf("enabled disabled writable readonly")], "recursive"),
+    ("S.volumes.-.bind", &[OneOf("z Z")], "selinux"),
+    ("S.volumes.-.volume", &[Bool], "nocopy"),
+    ("S.volumes.-.volume S.volumes.-.image", &[Text], "subpath"),
+    ("S.volumes.-.volume S.deploy S.build", &[Map, List], "labels"),
+    ("S.volumes.-.tmpfs", &[Size], "size"),
+    ("S.volumes.-.tmpfs", &[Number], "mode"),
+    ("S.devices.-", &[Text], "source target permissions"),
+    (FILE_MOUNTS, &[Text], "source target uid gid"),
+    (FILE_MOUNTS, &[Integer], "mode"),
+    ("S.env_file.-", &[Text], "path format"),
+    ("S.env_file.- S.depends_on.*", &[Bool], "required"),
+    ("S.depends_on.*", &[Text], "condition"),
+    ("S.depends_on.*", &[Bool], "restart"),
+    ("S.build", &[Text], "context dockerfile dockerfile_inline isolation network target"),
+    ("S.build", &[Bool], "no_cache privileged pull"),
+    ("S.build", &[Text, Bool], "provenance sbom"),
+    ("S.build", &[Size], "shm_size"),
+    ("S.build", &[List], "cache_from cache_to entitlements platforms secrets tags"),
+    ("S.build", &[Map, List], "additional_contexts args extra_hosts ssh"),
+    ("S.build", &[Set, Text], "no_cache_filter"),
+    ("S.build", &[Map], "ulimits"),
+    ("S.ulimits S.build.ulimits", &[Integer, Map], "*"),
+    ("S.ulimits.* S.build.ulimits.*", &[Integer], "soft hard"),
+    ("S.deploy", &[Text], "mode endpoint_mode"),
+    ("S.deploy", &[Count], "replicas"),
+    ("S.deploy", &[Map], "resources restart_policy placement rollback_config update_config"),
+    ("S.deploy.resources", &[Map], "limits reservations"),
+    (LIMITS, &[Number], "cpus"),
+    (LIMITS, &[SizeText], "memory"),
+    ("S.deploy.resources.limits", &[Integer], "pids"),
+    ("S.deploy.resources.reservations", &[List], "devices generic_resources"),
+    ("S.deploy.restart_policy", &[Text], "condition"),
+    ("S.deploy.restart_policy", &[Duration], "delay window"),
+    ("S.deploy.restart_policy", &[Count], "max_attempts"),
+    ("S.deploy.placement", &[List], "constraints preferences"),
+    ("S.deploy.placement", &[Count], "max_replicas_per_node"),
+    ("S.deploy.placement.preferences.-", &[Text], "spread"),
+    (UPDATES, &[Count], "parallelism"),
+    (UPDATES, &[Duration], "delay monitor"),
+    (UPDATES, &[Text], "failure_action"),
+    (UPDATES, &[Number], "max_failure_ratio"),
+    (UPDATES, &[OneOf("start-first stop-first")], "order"),
+    ("S.deploy.resources.reservations.devices S.deploy.resources.reservations.generic_resources S.gpus \
+        S.deploy.placement.preferences S.pre_start S.post_start S.pre_stop S.develop.watch \
+        S.blkio_config.device_read_bps S.blkio_config.device_read_iops S.blkio_config.device_write_bps \
+        S.blkio_config.device_write_iops S.blkio_config.weight_device networks.*.ipam.config", &[Map], "-"),
+    (DEVICES, &[Set], "capabilities device_ids"),
+    (DEVICES, &[Integer, OneOf("all")], "count"),
+    (DEVICES, &[Text], "driver"),
+    (DEVICES, &[Map, Set], "options"),
+    (HOOKS, &[List, Text, Null], "command"),
+    (HOOKS, &[Text], "user working_dir"),
+    (HOOKS, &[Bool], "privileged"),
+    (HOOKS, &[Map, Set], "environment"),
+    ("S.pre_start.-", &[Text], "image"),
+    ("S.pre_start.-", &[Bool], "per_replica"),
+    ("S.develop", &[List], "watch"),
+    ("S.develop.watch.-", &[Name], "path"),
+    ("S.develop.watch.-", &[Text], "target"),
+    ("S.develop.watch.-", &[OneOf("sync rebuild restart sync+restart sync+exec")], "action"),
+    ("S.develop.watch.-", &[Set, Text], "ignore include"),
+    ("S.develop.watch.-", &[Bool], "initial_sync"),
+    ("S.develop.watch.-", &[Map], "exec"),
+    ("S.blkio_config", &[List], "device_read_bps device_read_iops device_write_bps device_write_iops weight_device"),
+    ("S.blkio_config S.blkio_config.weight_device.-", &[Count], "weight"),
+    ("S.blkio_config.weight_device.-", &[Text], "path"),
+    (RATES, &[Text], "path"),
+    (RATES, &[Size], "rate"),
+    ("S.credential_spec", &[Text], "config file registry"),
+    ("S.healthcheck", &[Duration], "interval timeout start_period start_interval"),
+    ("S.healthcheck", &[Count], "retries"),
+    ("S.healthcheck", &[Bool], "disable"),
+    ("S.healthcheck", &[List, Text], "test"),
+    ("S.logging networks.* volumes.* secrets.* networks.*.ipam", &[Text], "driver"),
+    ("S.logging networks.*.ipam", &[Map], "options"),
+    ("S.logging.options", &[Text, Number, Null], "*"),
+    ("S.networks.*", &[Text], "interface_name ipv4_address ipv6_address mac_address"),
+    ("S.networks.*", &[Number], "priority gw_priority"),
+    ("S.networks.*", &[List], "aliases link_local_ips"),
+    (DEFINITIONS, &[Text], "name"),
+    (DEFINITIONS, &[Bool, Map], "external"),
+    (DEFINITIONS, &[Map, List], "labels"),
+    ("networks.*.external volumes.*.external configs.*.external secrets.*.external", &[Text], "name"),
+    ("networks.* volumes.* secrets.* S.networks.*", &[Map], "driver_opts"),
+    ("networks.*.driver_opts volumes.*.driver_opts secrets.*.driver_opts S.networks.*.driver_opts",
+        &[Text, Number], "*"),
+    ("configs.* secrets.*", &[Text], "environment file template_driver"),
+    ("configs.*", &[Text], "content"),
+    ("networks.*", &[Bool], "attachable enable_ipv4 enable_ipv6 internal"),
+    ("networks.*", &[Map], "ipam"),
+    ("networks.*.ipam", &[List], "config"),
+    ("networks.*.ipam.config.-", &[Text], "subnet ip_range gateway"),
+    ("networks.*.ipam.config.-", &[Map], "aux_addresses"),
+    ("networks.*.ipam.options networks.*.ipam.config.-.aux_addresses S.build.additional_contexts", &[Text], "*"),
 ];
 
-/// The keys that a mapping at a path must have.
-const REQUIRED: [(&str, &str); 4] = [
-    ("services.*.depends_on.*", "condition"),
-    ("services.*.env_file.-", "path"),
-    ("services.*.ulimits.*", "soft hard"),
-    ("services.*.volumes.-", "type target"),
+/// The paths below which nothing is checked.
+const UNCHECKED: &str = "include models.* S.extends S.models S.provider S.storage_opt \
+    S.deploy.resources.reservations.generic_resources.-";
+
+/// The paths whose keys must be identifiers.
+const NAMED: &str = "services volumes configs secrets S.networks";
+
+/// The keys that a mapping at these paths must have.
+const REQUIRED: [(&str, &str); 8] = [
+    ("S.depends_on.*", "condition"),
+    ("S.env_file.-", "path"),
+    ("S.ulimits.* S.build.ulimits.*", "soft hard"),
+    ("S.volumes.-", "type target"),
+    ("S.devices.-", "source"),
+    ("S.post_start.- S.pre_stop.- S.develop.watch.-.exec", "command"),
+    ("S.develop.watch.-", "path action"),
+    ("S.deploy.resources.reservations.devices.-", "capabilities"),
 ];
 
-/// Checks a project that has been read. A value that the reader has refused is not reported again.
-pub(super) fn check(root: &YamlValue, diagnostics: &mut Diagnostics) {
+struct Checker<'a> {
+    /// The values that the reader has refused, which are not reported again.
+    refused: Vec<FilePlace>,
+    /// Whether all variables are known. A shared project lacks those that its run does not read.
+    has_all_variables: bool,
+    diagnostics: &'a mut Diagnostics,
+}
+
+/// Checks a project that has been read.
+pub(super) fn check(root: &YamlValue, has_all_variables: bool, diagnostics: &mut Diagnostics) {
     let refused = diagnostics.places(DiagnosticCode::WrongType);
-    check_children(root, "", "", &refused, diagnostics);
+    Checker { refused, has_all_variables, diagnostics }.check_children(root, "", "");
 }
 
-fn check_children(
-    parent: &YamlValue,
-    path: &str,
-    name: &str,
-    refused: &[FilePlace],
-    diagnostics: &mut Diagnostics,
-) {
-    let has_word = |words: &str, word: &str| words.split(' ').any(|it| it == word);
-    let children: Vec<(&str, &FilePlace, &YamlValue)> = match &parent.kind {
-        YamlKind::Map(entries) => entries.iter().map(|it| (&*it.key, &it.at, &it.value)).collect(),
-        YamlKind::List(items) => items.iter().map(|it| ("-", &it.at, it)).collect(),
-        YamlKind::Null | YamlKind::Scalar(_) => return,
-    };
-    let rows: Vec<_> = KEYS.iter().filter(|row| has_word(row.0, path)).collect();
-    for key in REQUIRED.iter().filter(|it| it.0 == path).flat_map(|it| it.1.split(' ')) {
-        if parent.get(key).is_none() {
-            let args = vec![("key", name.to_owned()), ("name", key.to_owned())];
-            diagnostics.report(&parent.at, DiagnosticCode::KeyMissing, args);
-        }
-    }
-    for (key, at, value) in children.into_iter().filter(|it| !it.0.starts_with("x-")) {
-        let Some((_, types, keys)) =
-            rows.iter().find(|row| has_word(row.2, key) || row.2 == "*" && key != "-")
-        else {
-            if key != "-" && rows.iter().any(|row| row.2 != "-") {
-                diagnostics.add(at, DiagnosticCode::UnknownKey, [("key", key.into())]);
-            }
-            continue;
+fn has_word(words: &str, word: &str) -> bool {
+    words.split(' ').any(|it| it == word)
+}
+
+impl Checker<'_> {
+    fn check_children(&mut self, parent: &YamlValue, path: &str, name: &str) {
+        let children: Vec<(&str, &FilePlace, &YamlValue)> = match &parent.kind {
+            _ if has_word(UNCHECKED, path) => return,
+            YamlKind::Map(map) => map.iter().map(|it| (&*it.key, &it.at, &it.value)).collect(),
+            YamlKind::List(items) => items.iter().map(|it| ("-", &it.at, it)).collect(),
+            YamlKind::Null | YamlKind::Scalar(_) => return,
         };
-        let name = if key == "-" { name } else { key };
-        if refused.contains(at) || refused.contains(&value.at) {
-            continue;
+        let required = REQUIRED.iter().filter(|it| has_word(it.0, path));
+        for key in required.flat_map(|it| it.1.split(' ')).filter(|it| parent.get(it).is_none()) {
+            let args = vec![("key", name.to_owned()), ("name", key.to_owned())];
+            self.diagnostics.report(&parent.at, DiagnosticCode::KeyMissing, args);
         }
-        if has_type(value, types) {
-            let path = format!("{path}.{}", if *keys == "*" { keys } else { key });
-            check_children(value, path.trim_start_matches('.'), name, refused, diagnostics);
-        } else if let Some(text) = value.text().filter(|_| types.contains('t')) {
-            let args = vec![("key", name.to_owned()), ("example", format!("\"{text}\""))];
-            diagnostics.report(&value.at, DiagnosticCode::ValueInvalid, args);
-        } else {
-            let wanted =
-                [("l", "list"), ("m", "mapping")].into_iter().find(|it| types[..1] == *it.0);
-            report_wrong_type(at, name, wanted.map_or("text", |it| it.1), diagnostics);
+        let is_list = parent.map().is_none();
+        let applies = |row: &&Row| has_word(row.0, path) && (row.2 == "-") == is_list;
+        let rows: Vec<&Row> = KEYS.iter().filter(applies).collect();
+        let default: Row = if is_list { ("", &[Text], "-") } else { ("", &[Scalar, Null], "*") };
+        for (key, at, value) in children.into_iter().filter(|it| !it.0.starts_with("x-")) {
+            let row = rows.iter().copied().find(|row| row.2 == "*" || has_word(row.2, key));
+            let is_bad_name = !is_list && has_word(NAMED, path) && !is_identifier(key);
+            let Some(&(_, types, keys)) =
+                row.or(rows.is_empty().then_some(&default)).filter(|_| !is_bad_name)
+            else {
+                self.diagnostics.add(at, DiagnosticCode::UnknownKey, [("key", key.into())]);
+                continue;
+            };
+            let name = if is_list { name } else { key };
+            if self.refused.contains(at) || self.refused.contains(&value.at) {
+                continue;
+            }
+            let Some(&found) = types.iter().find(|it| it.accepts(value)) else {
+                self.report(at, name, value, types);
+                continue;
+            };
+            if found == Set {
+                self.check_duplicates(value.items());
+            }
+            let path = format!("{path}.{}", if keys == "*" { keys } else { key });
+            let path = if path == "services.*" { "S" } else { path.trim_start_matches('.') };
+            self.check_children(value, path, name);
         }
     }
-}
 
-fn has_type(value: &YamlValue, types: &str) -> bool {
-    let is_typed = |text: &str| {
-        ["true", "false"].contains(&text)
-            || text.ends_with(|it: char| it.is_ascii_digit()) && text.parse::<f64>().is_ok()
-    };
-    match &value.kind {
-        YamlKind::Null => types.contains('0'),
-        YamlKind::List(_) => types.contains('l'),
-        YamlKind::Map(_) => types.contains('m'),
-        YamlKind::Scalar(text) if value.style == YamlStyle::Plain && is_typed(text) => {
-            types.contains('s')
+    fn check_duplicates(&mut self, items: &[YamlValue]) {
+        let mut seen = BTreeMap::new();
+        for (item, text) in items.iter().filter_map(|it| Some((it, it.text()?))) {
+            if let Some(first) = seen.insert(text, item.at.line) {
+                let args = vec![("item", text.to_owned()), ("first", first.to_string())];
+                self.diagnostics.report(&item.at, DiagnosticCode::DuplicateItem, args);
+            }
         }
-        YamlKind::Scalar(_) => types.contains(['s', 't']),
+    }
+
+    /// Reports a value that has none of these types.
+    fn report(&mut self, at: &FilePlace, name: &str, value: &YamlValue, types: &[ValueType]) {
+        let takes_text = types.contains(&Text) || types.contains(&Name);
+        let example = match value.text() {
+            Some(text) if takes_text => (!text.is_empty()).then(|| format!("\"{text}\"")),
+            Some(_) => types.iter().find_map(|it| it.example()).map(str::to_owned),
+            None => None,
+        };
+        let lacks_variable = |text: &str| text.is_empty() || text.ends_with([':', '=']);
+        let takes_scalar = takes_text || example.is_some();
+        if takes_scalar && !self.has_all_variables && value.text().is_some_and(lacks_variable) {
+            return;
+        }
+        let Some(example) = example else {
+            let wanted = match types[0] {
+                List | Set => "list",
+                Map => "mapping",
+                _ => "text",
+            };
+            return report_wrong_type(at, name, wanted, self.diagnostics);
+        };
+        let args = vec![("key", name.to_owned()), ("example", example)];
+        self.diagnostics.report(&value.at, DiagnosticCode::ValueInvalid, args);
     }
 }

@@ -122,7 +122,6 @@ impl ComposeService {
                 diagnostics.add(at, DiagnosticCode::KeyIgnored, [("key", key.to_string())]);
             }
         }
-        super::values::check(value, diagnostics);
         let mut mounts = list(value, "volumes", diagnostics, mounts::volumes);
         for section in ["configs", "secrets"] {
             mounts.extend(list(value, section, diagnostics, |v, r| mounts::configs(v, section, r)));

@@ -49,9 +49,22 @@ fn rule(path: &[&str]) -> Rule {
         [
             "services",
             _,
-            "env_file" | "tmpfs" | "ports" | "volumes" | "configs" | "secrets" | "links" | "expose"
-            | "profiles",
-        ] => Rule::List,
+            "env_file"
+            | "tmpfs"
+            | "ports"
+            | "volumes"
+            | "configs"
+            | "secrets"
+            | "links"
+            | "expose"
+            | "profiles"
+            | "device_cgroup_rules"
+            | "external_links"
+            | "group_add"
+            | "security_opt"
+            | "volumes_from",
+        ]
+        | ["services", _, "build", "no_cache_filter"] => Rule::List,
         _ => Rule::Deep,
     }
 }

@@ -46,12 +46,12 @@ impl YamlValue {
     }
 
     /// Its entries; none if it is no mapping.
-    pub(super) fn entries(&self) -> &[YamlEntry] {
+    pub(in crate::compose) fn entries(&self) -> &[YamlEntry] {
         self.map().unwrap_or_default()
     }
 
     /// Its items; itself, if it is a text; none otherwise.
-    pub(super) fn items(&self) -> &[YamlValue] {
+    pub(in crate::compose) fn items(&self) -> &[YamlValue] {
         match &self.kind {
             YamlKind::List(items) => items,
             YamlKind::Scalar(_) => std::slice::from_ref(self),
