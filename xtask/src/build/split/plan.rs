@@ -114,7 +114,14 @@ impl CallGraph {
         }
         // A checkpoint clones whatever exists at its moment, so no trace can show that a clone is not needed.
         parts.retain(|name, part| 0 < *part && !name.contains(" as core::clone::Clone>::"));
-        LateFunctions(parts)
+        self.without_implied(LateFunctions(parts))
+    }
+
+    /// Leaves out the functions that no earlier part refers to, because they go with their callers anyway.
+    fn without_implied(&self, list: LateFunctions) -> LateFunctions {
+        let entries = self.plan(&list).entries.into_iter().flatten();
+        let names = entries.filter_map(|nth| self.functions[nth].name.as_deref());
+        LateFunctions(names.map(|name| (name.to_owned(), list.part_of(name))).collect())
     }
 
     fn with_helpers(&self, traced: &BTreeSet<usize>) -> BTreeSet<usize> {
@@ -208,7 +215,10 @@ mod tests {
     fn a_name_is_listed_with_the_first_part_that_traced_any_of_its_functions() {
         let functions = ["a", "b", "c", "a", LIBRARY].map(|name| (name, LARGE, &[][..]));
         let traces = [vec![0], vec![0, 1]];
-        assert_eq!(graph(&functions, &[]).late_functions(&traces), list("[course] b [rest] c"));
+        assert_eq!(
+            graph(&functions, &[0, 1, 2, 3]).late_functions(&traces),
+            list("[course] b [rest] c")
+        );
     }
 
     #[test]
@@ -217,13 +227,23 @@ mod tests {
             &[("a", LARGE, &[1, 2]), ("b", 9, &[0, 1]), ("c", 9, &[3]), ("d", LARGE, &[])],
             &[0],
         );
-        assert_eq!(graph.late_functions(&[vec![0], vec![]]), list("[rest] c d"));
+        assert_eq!(graph.late_functions(&[vec![0], vec![]]), list("[rest] c"));
+    }
+
+    #[test]
+    fn a_function_is_listed_only_if_an_earlier_part_calls_it() {
+        let functions: [(_, _, &[usize]); 4] =
+            [("a", LARGE, &[1]), ("b", LARGE, &[2, 3]), ("c", LARGE, &[]), ("d", LARGE, &[])];
+        let graph = graph(&functions, &[0]);
+        let late = graph.late_functions(&[vec![0], vec![0, 1, 2]]);
+        assert_eq!(late, list("[course] b [rest] d"));
+        assert_eq!(graph.plan(&late).owners, [0, 1, 1, 2]);
     }
 
     #[test]
     fn a_clone_is_never_listed() {
         let functions = ["<A as core::clone::Clone>::clone", "b"].map(|it| (it, LARGE, &[][..]));
-        assert_eq!(graph(&functions, &[]).late_functions(&[vec![], vec![]]), list("[rest] b"));
+        assert_eq!(graph(&functions, &[0, 1]).late_functions(&[vec![], vec![]]), list("[rest] b"));
     }
 
     #[test]
