@@ -9,17 +9,7 @@ const APP: [&str; 1] = ["crates/app/src"];
 /// The subjects in reading order. Each imports only its own row and earlier ones.
 const SUBJECTS: [&[&str]; 13] = [
     &["formats"],
-    &[
-        "simulation",
-        "address",
-        "context",
-        "effects",
-        "links",
-        "notice",
-        "numbers",
-        "text_width",
-        "warnings",
-    ],
+    &["simulation", "address", "effects", "links", "notice", "numbers", "text_width", "warnings"],
     &["controls"],
     &["tools"],
     &["labs"],

@@ -1,6 +1,6 @@
 //! The queue of [`Effect`]s: requests to the browser, such as saving or moving the focus, represented as data.
 
-use slotlab_ui_protocol::effect::{BrowserState, Effect, HistoryUpdate};
+use slotlab_ui_protocol::effect::Effect;
 
 /// The effects that the browser has not taken yet, in order.
 #[derive(Debug, Default)]

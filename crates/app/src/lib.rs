@@ -31,7 +31,6 @@ pub mod api;
 pub mod article;
 pub mod backend;
 pub mod classroom;
-mod context;
 pub mod controls;
 pub mod effects;
 pub mod formats;

@@ -15,7 +15,6 @@ pub use connection::{ApiRequest, ArticleConnection};
 pub use state::{ClusterStatus, NodeStatus};
 
 use serde::Serialize;
-use slotlab_ui_protocol::article::VERSION;
 
 /// The reply to a request.
 #[derive(Clone, PartialEq, Debug, Serialize)]

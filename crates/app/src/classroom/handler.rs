@@ -4,12 +4,12 @@
 use crate::classroom::gradebook::{Catalog, InputOutcome};
 use crate::classroom::saved_exercise::OwnExercise;
 use crate::classroom::{Classroom, STATE_KEY};
-use crate::context::Context;
 use crate::formats::{CUSTOM_ID, Lesson, parse_exercise};
 use crate::labs::storage::Storage;
 use crate::labs::storage::records::Records;
 use crate::labs::store::LabStore;
 use crate::lessons::Lessons;
+use crate::simulation::context::Context;
 use slotlab_common::model::files::Upload;
 use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::classroom::{ClassroomMessage, GradebookMessage};

@@ -41,9 +41,6 @@ use results::ClassResults;
 use serde::{Deserialize, Serialize};
 use slotlab_common::i18n::Lang;
 use slotlab_ui_protocol::effect::BrowserState;
-use slotlab_ui_protocol::messages::classroom::{
-    ClassroomMessage, ExerciseEditorMessage, GradebookMessage, HandOutMessage,
-};
 use slotlab_ui_protocol::messages::lab_store::LabId;
 use slotlab_ui_protocol::view::teacher::TeacherTab;
 use teacher_storage::{TeacherStorage, read_tab_value};

@@ -1,7 +1,7 @@
 //! The `redis-cli` commands with which the controls change a cluster's layout. They run on the host.
 
-use crate::context::Context;
 use crate::simulation::console::shell::{self, LineEffect};
+use crate::simulation::context::Context;
 use crate::simulation::run::host_access::{cli_line, login_options};
 use slotlab_common::i18n::{Lang, text};
 use slotlab_common::model::spec::ContainerIx;

@@ -1,7 +1,7 @@
 //! "Drain and remove": `rebalance` with weight 0 for a node, other masters for its replicas, then `del-node`.
 
 use super::cluster_commands::{self, cluster_manager, replicate};
-use crate::context::Context;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::address;
 use crate::simulation::run::operations::sample::open_transfers;

@@ -1,10 +1,10 @@
 //! Handling of the stage's controls: the node menu, slot selection and partitions.
 
-use crate::context::Context;
 use crate::controls::partition_draft::{PartitionDraft, shard};
 use crate::controls::slot_migration::{CompletedMigration, SlotMigration};
 use crate::controls::slot_selection;
 use crate::controls::slot_selection::{SlotSelection, default_selection};
+use crate::simulation::context::Context;
 use crate::simulation::partition::NetworkPartition;
 use crate::simulation::playback::state::Interaction;
 use slotlab_common::model::spec::ContainerIx;

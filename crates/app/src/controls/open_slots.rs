@@ -4,7 +4,7 @@
 //! A step returns false if a command did not take effect. No slot is assigned while its source still has keys in it.
 
 use super::cluster_commands::{self, in_shell, is_running, wait_until};
-use crate::context::Context;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers};
 use slotlab_common::model::spec::ContainerIx;

@@ -3,7 +3,6 @@
 //! Playback is suspended during drawing. The finished partition is stored only as a network rule, so it can be changed,
 //! moved and healed like one that was created in any other way.
 
-use super::slot_selection;
 use crate::simulation::partition::NetworkPartition;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;

@@ -7,7 +7,6 @@ use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::ContainerState;
-use slotlab_ui_protocol::messages::slot_selection::SlotsMessage;
 
 /// The number of slots selected from a longer range: few enough to migrate in seconds, and enough to be visible on the
 /// ring.

@@ -65,7 +65,7 @@ pub(crate) use lines::{EXPORT_LINE, TEST_LINE, what_if_tool};
 use part_view::PartView;
 pub(crate) use question::normalized_answer;
 pub use question::{ExpectedAnswer, TypedQuestion};
-use slotlab_ui_protocol::messages::lessons::{EXERCISE, LessonLine};
+use slotlab_ui_protocol::messages::lessons::LessonLine;
 use slotlab_what_if::checks::Expression;
 pub use submission::{ExerciseAttempt, Submission};
 

@@ -10,7 +10,6 @@ use slotlab_client_tools::compose::{self, Files, LoadedProject};
 use slotlab_common::i18n::Lang;
 use slotlab_common::model::Spec;
 use slotlab_common::model::spec::ContainerIx;
-use slotlab_ui_protocol::messages::lab::FileChange;
 use slotlab_what_if::server_names;
 
 /// The files of a lab, the one that is open in the editor, and the project parsed from them.

@@ -4,7 +4,6 @@
 use slotlab_client_tools::paste::lab::PastedProject;
 use slotlab_client_tools::paste::{self, Listing, PasteNote, Summary};
 use slotlab_common::i18n::Lang;
-use slotlab_ui_protocol::messages::paste::PasteMessage;
 use std::rc::Rc;
 
 /// The result of parsing the text in the dialog.

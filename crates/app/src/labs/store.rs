@@ -16,7 +16,7 @@ use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_ui_protocol::effect::BrowserState;
-use slotlab_ui_protocol::messages::lab_store::{LabId, LabStoreMessage, RunRef};
+use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
 use std::collections::BTreeMap;
 
 /// A run that the user has left, kept in memory together with its editor state.

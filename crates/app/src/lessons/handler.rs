@@ -1,7 +1,6 @@
 //! The handler for changes that affect only the lesson state: loading the library, starting a part, and evaluating its
 //! checks.
 
-use crate::context::Context;
 use crate::formats::library::{LessonLibrary, course_files};
 use crate::formats::question::names::ServerNames;
 use crate::formats::{AnswerLog, ExpectedAnswer, Lesson, Task, bundled_files};
@@ -9,6 +8,7 @@ use crate::labs::storage::Storage;
 use crate::labs::storage::records::Records;
 use crate::lessons::query::LessonState;
 use crate::lessons::{LessonVisit, Lessons, PartPhase, PartStart, Presented, with_check_context};
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::Lang;
 use slotlab_common::primitives::Millis;

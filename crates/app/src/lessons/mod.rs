@@ -54,7 +54,6 @@ use slotlab_common::primitives::Time;
 use slotlab_engine::timeline::BranchId;
 use slotlab_ui_protocol::effect::BrowserState;
 use slotlab_ui_protocol::messages::lab_store::{LabId, RunRef};
-use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_what_if::analysis::survival;
 use slotlab_what_if::checks::{CheckContext, LessonError};
 use std::collections::BTreeMap;

@@ -3,7 +3,6 @@
 
 use crate::Session;
 use crate::classroom::handler::ClassroomHandler;
-use crate::context::Context;
 use crate::controls::failures::FailuresPanel;
 use crate::controls::handler::ControlsHandler;
 use crate::controls::hashing::Hashing;
@@ -14,6 +13,7 @@ use crate::lessons::handler::LessonHandler;
 use crate::lessons::query::LessonState;
 use crate::simulation::console::input::ConsoleHandler;
 use crate::simulation::console::prompt::Prompt;
+use crate::simulation::context::Context;
 use crate::simulation::playback::handler::PlaybackHandler;
 use crate::tools::builder::Builder;
 use crate::tools::what_if::WhatIf;

@@ -2,7 +2,6 @@
 //! until it ends.
 
 use crate::Session;
-use crate::context::Context;
 use crate::controls::cluster_commands::{self, is_running, wait_until};
 use crate::controls::nodes::LayoutChange;
 use crate::controls::nodes::add::{add, join};
@@ -13,6 +12,7 @@ use crate::controls::nodes::{removal, speed};
 use crate::controls::slot_migration::SlotMigration;
 use crate::controls::{drain, open_slots};
 use crate::formats::part_view::Control;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::is_reachable;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers, running_manager};

@@ -1,7 +1,6 @@
 //! Handles the console, the other panels, the dialogs and the preferences.
 
 use crate::Session;
-use crate::simulation::console::input;
 use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::console::HEIGHT;
 use slotlab_ui_protocol::messages::{ConsoleMessage, PageMessage};

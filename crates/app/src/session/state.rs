@@ -30,7 +30,7 @@ use crate::simulation::narration::current_story::NarrationState;
 use crate::simulation::playback::state::Playback;
 use crate::simulation::playback::zoom::TimelineZoom;
 use crate::simulation::run::Run;
-use crate::simulation::{application, console, ids, replay};
+use crate::simulation::{application, console, replay};
 use crate::tools::{builder, what_if};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::model::spec::ContainerIx;

@@ -2,9 +2,9 @@
 //! application run in a cut-off container.
 
 use super::partition::NetworkPartition;
-use crate::context::Context;
 use crate::simulation::application::setup;
 use crate::simulation::console::terminal::Foreground;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;

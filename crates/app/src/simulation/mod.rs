@@ -3,6 +3,7 @@
 pub(crate) mod application;
 pub(crate) mod client_side;
 pub mod console;
+pub(crate) mod context;
 pub(crate) mod current_client;
 pub(crate) mod explanation;
 pub mod ids;

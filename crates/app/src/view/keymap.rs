@@ -4,7 +4,6 @@
 //! the browser.
 
 use crate::controls::diagnosis::view::leave_copy;
-use crate::controls::slot_selection;
 use crate::lessons::view::lesson_panel::{presentation, screen};
 use crate::simulation::playback::view::timeline::branches;
 use crate::{Session, lessons};

@@ -16,7 +16,7 @@ use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::author::AuthorView;
-use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView, progress};
+use slotlab_ui_protocol::view::classroom::{AssignmentForm, ClassroomView, HandOutView};
 use slotlab_ui_protocol::view::grades::GradeRow;
 use slotlab_ui_protocol::view::teacher::{ExerciseGroup, Prompt, TeacherTab};
 

@@ -1,8 +1,8 @@
 //! Finds the faults that are active at the cursor, whatever caused them, and the actions that end them.
 
 use crate::Notice;
-use crate::context::Context;
 use crate::controls::cluster_commands::wait_until;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::{Action, ClockChange, ContainerState, Refusal, Rule};

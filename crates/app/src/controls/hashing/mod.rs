@@ -7,8 +7,8 @@ pub(crate) mod list_format;
 pub(crate) mod snapshot;
 pub(crate) mod view;
 
-use crate::context::Context;
 use crate::controls::keys::actions::add_keys;
+use crate::simulation::context::Context;
 use crate::warnings::SkipReason;
 use key_list::KeyList;
 use slotlab_common::model::files::Upload;

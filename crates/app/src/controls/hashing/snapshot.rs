@@ -1,7 +1,7 @@
 //! Saves and restores the typed keys and the key list for Undo and the browser's Back.
 
 use super::Hashing;
-use crate::context::Context;
+use crate::simulation::context::Context;
 use slotlab_ui_protocol::messages::hashing::HashMessage;
 use std::sync::Arc;
 

@@ -1,9 +1,9 @@
 //! Adding key sets and setting the traffic: the actions, their equivalent commands, and their errors as text.
 
-use crate::context::Context;
 use crate::controls::cluster_commands::comment;
 use crate::numbers::{count_args, with_separators};
 use crate::simulation::client_side;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::machine::pipeline::FailureCause;
 use slotlab_client_tools::key_set::{

@@ -6,8 +6,8 @@ pub(crate) mod address;
 pub(crate) mod requests;
 pub(crate) mod view;
 
-use crate::context::Context;
 use crate::effects::Effects;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use slotlab_client_tools::key_set::{KeySet, KeySetError, MAX_KEY_BYTES, keys_per_slot};
 use slotlab_common::model::key_workload::Traffic;

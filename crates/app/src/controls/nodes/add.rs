@@ -1,8 +1,8 @@
 //! Starts a server and joins it to the cluster.
 
 use super::cluster;
-use crate::context::Context;
 use crate::controls::cluster_commands::{self, is_running, wait_until};
+use crate::simulation::context::Context;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::node::Node;
 use slotlab_engine::sim::availability::SlotStatus;

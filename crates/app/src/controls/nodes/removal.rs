@@ -3,9 +3,9 @@
 //! In a lesson, the caller runs only `del-node` and leaves the server running, because checks count a stopped server as a fault.
 
 use super::cluster::{connected, is_connected, unreachable};
-use crate::context::Context;
 use crate::controls::cluster_commands::{self, cli, replicate, wait_until};
 use crate::controls::drain;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::terminal::docker::containers;

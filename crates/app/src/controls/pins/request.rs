@@ -1,11 +1,11 @@
 //! Writing, reading and deleting a pinned key with the console's `redis-cli -c`, from the client's side of a partition.
 
-use crate::context::Context;
 use crate::controls::cluster_commands::wait_until;
 use crate::controls::keys::{actions, requests};
 use crate::formats::data_line::Words;
 use crate::simulation::console::shell::availability::connected_server;
 use crate::simulation::console::terminal::Foreground;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::host_access::login_options;
 use slotlab_common::model::spec::ContainerIx;

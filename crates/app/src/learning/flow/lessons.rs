@@ -5,6 +5,7 @@ mod lines;
 mod prediction;
 
 use super::{course_steps, lab, presentation, stage};
+use crate::Session;
 use crate::formats::{AnswerValue, CUSTOM_ID, Handout, Lesson};
 use crate::labs::undo::history::UndoHistory;
 use crate::lessons::bookmark::Bookmark;
@@ -12,7 +13,6 @@ use crate::lessons::{ActiveLesson, LessonVisit, PartPhase, PartStart, StudentAtt
 use crate::simulation::console::shell::suggest::Suggestion;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::running_manager;
-use crate::{Session, effects};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::primitives::Seed;
 use slotlab_engine::timeline::RecordingContext;

@@ -1,7 +1,6 @@
 //! Runs a lesson's [`NodeLine`] with the commands of the Nodes panel, until its change is over.
 
 use crate::Session;
-use crate::context::Context;
 use crate::controls::cluster_commands::{self, is_running};
 use crate::controls::nodes::add::add;
 use crate::controls::nodes::cluster::{self, Blocker};
@@ -9,6 +8,7 @@ use crate::controls::nodes::form::{FormError, MoveForm, error_text};
 use crate::controls::nodes::removal;
 use crate::controls::{drain, open_slots};
 use crate::formats::node_line::NodeLine;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::operations::sample::{Transfer, open_transfers};
 use slotlab_common::i18n::word;

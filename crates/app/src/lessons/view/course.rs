@@ -56,13 +56,13 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     if let Some((id, lesson)) = saved.interrupted_lesson() {
         let open = Button::new(
             translate("course-continue-lesson"),
-            CourseMessage::Lesson(id.into(), None).into(),
+            CourseMessage::Lesson(id.into(), None),
         );
         let step = numbered(lang, "course-step", lesson.part, lesson.part_count);
         return CourseLink::new(translate("course-welcome-back"), open, step);
     }
     let Some(at) = saved.course_position().filter(|at| at.chapter < progress.len()) else {
-        let start = Button::new(translate("course-offer"), CourseMessage::Continue.into());
+        let start = Button::new(translate("course-offer"), CourseMessage::Continue);
         return CourseLink::new(
             translate("course-offer-for"),
             start,
@@ -70,7 +70,7 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
         );
     };
     if progress.iter().all(|(done, total)| done == total) {
-        let open = Button::new(translate("course-explore"), CourseMessage::Ending.into());
+        let open = Button::new(translate("course-explore"), CourseMessage::Ending);
         return CourseLink::new(
             translate("course-complete"),
             open,
@@ -81,7 +81,7 @@ fn offer(session: &Session, progress: &[(usize, usize)]) -> CourseLink {
     let step = numbered(lang, "course-step", at.step, progress[at.chapter].1);
     CourseLink::new(
         translate("course-welcome-back"),
-        Button::new(label, CourseMessage::Continue.into()),
+        Button::new(label, CourseMessage::Continue),
         step,
     )
 }

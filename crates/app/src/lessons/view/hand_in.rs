@@ -10,9 +10,7 @@ use slotlab_common::i18n::{Arg, text, word};
 use slotlab_ui_protocol::messages::lessons::LessonsMessage;
 use slotlab_ui_protocol::messages::{Message, PageMessage};
 use slotlab_ui_protocol::page::Dialog;
-use slotlab_ui_protocol::view::exercise::{
-    ExerciseList, ExerciseOffer, ExerciseRow, HandInTask, HandInView,
-};
+use slotlab_ui_protocol::view::exercise::{ExerciseOffer, HandInTask, HandInView};
 
 /// Builds the dialog for an exercise that was opened but not started, while it is shown.
 pub fn offer(session: &Session) -> Option<ExerciseOffer> {

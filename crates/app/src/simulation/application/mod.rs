@@ -7,8 +7,8 @@
 pub(crate) mod setup;
 pub(crate) mod view;
 
-use crate::context::Context;
 use crate::simulation::client_side;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use slotlab_client_tools::client::config::{changed_options, requested_name};
 use slotlab_client_tools::client::{ClientConfig, OptionKind, OptionValue};

@@ -9,13 +9,13 @@ use super::shell::suggest::Suggestion;
 use super::shell::{LineEffect, ShellReply, complete, suggest};
 use super::terminal::Foreground;
 use crate::Notice;
-use crate::context::Context;
 use crate::simulation::client_side;
 use crate::simulation::console::fallback_node::FallbackNode;
 use crate::simulation::console::line_editor::LineEditor;
 use crate::simulation::console::prompt::Prompt;
 use crate::simulation::console::queue::CommandQueue;
 use crate::simulation::console::tips::Tips;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use crate::simulation::run::log_index::until;
 use slotlab_client_tools::compose::Files;
@@ -23,7 +23,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::{Action, ClientId, EntryId, EntryKind, Place};
 use slotlab_ui_protocol::effect::Effect;
-use slotlab_ui_protocol::messages::console::{HEIGHT, PromptKey};
+use slotlab_ui_protocol::messages::console::PromptKey;
 use slotlab_ui_protocol::page::{ConsoleTab, Panel};
 
 /// The number of lines that fit above the prompt, including the typed one.

@@ -3,8 +3,6 @@
 //! It only handles text, and lasts until the page is closed, whichever run is open. The browser tracks the caret;
 //! [`edit`] implements the terminal keys that a browser's input field lacks.
 
-use slotlab_ui_protocol::messages::console::edit;
-
 /// The console's input line and its history.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LineEditor {

@@ -3,7 +3,7 @@
 //! Seeking pauses playback until the user starts it again.
 
 use crate::Notice;
-use crate::context::Context;
+use crate::simulation::context::Context;
 use crate::simulation::narration::current_story::NarrationState;
 use crate::simulation::playback::auto_speed::NextStep;
 use crate::simulation::playback::lookahead::Lookahead;

@@ -45,7 +45,7 @@ use slotlab_engine::sim::{
 };
 use slotlab_engine::story::Stories;
 use slotlab_engine::timeline::{BranchId, BranchView, Timeline};
-use slotlab_ui_protocol::view::packets::{FADE_OUT_US, IMPORTANT_FADE_OUT_US};
+use slotlab_ui_protocol::view::packets::IMPORTANT_FADE_OUT_US;
 use slotlab_what_if::analysis::survival::SurvivalCache;
 use slotlab_what_if::server_names;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

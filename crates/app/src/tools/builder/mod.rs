@@ -14,7 +14,7 @@ pub(crate) mod steps;
 pub(crate) mod transcript;
 
 use crate::address::query;
-use crate::context::Context;
+use crate::simulation::context::Context;
 use crate::simulation::run::seed::SEED;
 use layout::{ClusterLayout, LayoutError};
 use plan::Plan;

@@ -2,7 +2,7 @@
 
 use super::Builder;
 use super::layout::ClusterLayout;
-use crate::context::Context;
+use crate::simulation::context::Context;
 
 impl Builder {
     pub(crate) fn restore_layout(&mut self, layout: &ClusterLayout, cx: &mut Context<'_>) {

@@ -14,8 +14,8 @@ mod task;
 pub(crate) mod view;
 
 use crate::Notice;
-use crate::context::Context;
 use crate::simulation::application::address_of;
+use crate::simulation::context::Context;
 use crate::simulation::run::Run;
 use options::{Options, Tool, ToolAnalysis};
 use scripts::{SCRIPT, ScriptChoice, Scripts};

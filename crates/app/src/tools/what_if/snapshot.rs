@@ -3,7 +3,7 @@
 use super::options::Options;
 use super::scripts::Scripts;
 use super::{WhatIf, link};
-use crate::context::Context;
+use crate::simulation::context::Context;
 
 #[derive(Clone, PartialEq, Debug)]
 pub(crate) struct WhatIfSnapshot {

@@ -73,8 +73,9 @@ fn check_references(service: &YamlValue, services: &[YamlEntry], diagnostics: &m
     for (key, prefix) in [("volumes_from", ""), ("ipc", "service:"), ("pid", "service:")] {
         for value in service.get(key).map_or(&[][..], YamlValue::items) {
             let name = value.text().and_then(|it| it.strip_prefix(prefix)?.split(':').next());
-            let is_known = |name| name == "container" || services.iter().any(|it| *it.key == *name);
-            if let Some(name) = name.filter(|it| !it.is_empty() && !is_known(*it)) {
+            let is_known =
+                |name: &str| name == "container" || services.iter().any(|it| *it.key == *name);
+            if let Some(name) = name.filter(|it| !it.is_empty() && !is_known(it)) {
                 let args = vec![("name", name.to_owned())];
                 diagnostics.report(&value.at, DiagnosticCode::ServiceMissing, args);
             }

@@ -14,7 +14,7 @@ use slotlab_common::i18n::{seconds, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_engine::sim::Entry;
 use slotlab_ui_protocol::messages::{Message, PlaybackMessage};
-use slotlab_ui_protocol::view::terms::{TERMS, Term, TermCard, find, result_count_text, search};
+use slotlab_ui_protocol::view::terms::{Term, TermCard, find};
 
 /// How to find a term in the log, and how to demonstrate it otherwise.
 struct TermExample {

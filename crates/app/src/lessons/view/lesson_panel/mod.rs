@@ -25,7 +25,7 @@ use slotlab_common::i18n::{Arg, Lang, text, word};
 use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::messages::lessons::{LessonLine, LessonsMessage};
 use slotlab_ui_protocol::view::lesson_part::{
-    BlockView, CheckView, Hint, LessonPartView, MomentLink, PartMark, PollChoice, TaskView,
+    BlockView, CheckView, Hint, LessonPartView, PartMark, TaskView,
 };
 use slotlab_ui_protocol::view::rich::Rich;
 

@@ -11,7 +11,7 @@ use slotlab_common::i18n::{Arg, text, word};
 use slotlab_engine::sim::availability::{NoReplyReason, SlotStatus};
 use slotlab_ui_protocol::view::labels::{Anchor, Area, Label, LabelLine};
 use slotlab_ui_protocol::view::point::{Point, angle_of};
-use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, KeyTick, MigrationArc};
+use slotlab_ui_protocol::view::ring::{Arc, ArcService, CurvedText, MigrationArc};
 use slotlab_ui_protocol::view::stage::{Ring, Stage};
 use slotlab_ui_protocol::view::width::{Typeface, width};
 

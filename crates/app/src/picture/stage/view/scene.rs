@@ -13,7 +13,6 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_engine::sim::availability::SlotAvailability;
 use slotlab_ui_protocol::view::client::ClientSign;
 use slotlab_ui_protocol::view::point::Point;
-use slotlab_ui_protocol::view::stage::NodePlacement;
 
 /// The inputs for drawing the stage.
 #[derive(Clone, Copy, Debug)]

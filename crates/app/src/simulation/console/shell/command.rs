@@ -12,9 +12,7 @@ use slotlab_engine::script::DIRECTIVES;
 use slotlab_engine::sim::Place;
 use slotlab_engine::sim::terminal::Failure;
 use slotlab_engine::sim::terminal::docker::args::{DockerTool, Invocation};
-use slotlab_engine::sim::terminal::docker::command::{
-    ContainerTable, LifecycleCommand, Logs, Verb,
-};
+use slotlab_engine::sim::terminal::docker::command::{ContainerTable, LifecycleCommand, Logs};
 use slotlab_engine::sim::terminal::docker::containers;
 
 /// A command and the filters that its output is piped through.

@@ -2,7 +2,7 @@
 
 use crate::simulation::run::Run;
 use slotlab_engine::sim::terminal::docker::command::ContainerTable;
-use slotlab_engine::sim::terminal::docker::{id, tables};
+use slotlab_engine::sim::terminal::docker::tables;
 
 /// The container table that `docker ps` or `docker compose ps` prints.
 pub fn list(run: &Run, list: &ContainerTable) -> String {

@@ -27,9 +27,7 @@ use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::Time;
 use slotlab_engine::sim::ClientId;
 use slotlab_ui_protocol::page::ConsoleTab;
-use slotlab_ui_protocol::view::console::{
-    Console, ConsoleLine, PromptSuggestion, PromptView, StyledSpan, TextStyle,
-};
+use slotlab_ui_protocol::view::console::{Console, ConsoleLine, StyledSpan, TextStyle};
 
 /// The maximum number of lines that a tab shows.
 const MAX_LINES: usize = 2000;

@@ -1,13 +1,12 @@
 //! Builds the playback buttons, the clock, and the line below the clock that describes the speed.
 
-use super::time_format;
 use crate::Session;
 use crate::formats::part_view::Control;
 use crate::simulation::run::Run;
 use slotlab_common::i18n::{moment, text, word};
 use slotlab_common::primitives::{Millis, Time};
 use slotlab_ui_protocol::messages::speed::{FIXED_SPEEDS, PlaybackSpeed};
-use slotlab_ui_protocol::view::transport::{Transport, speed_text};
+use slotlab_ui_protocol::view::transport::Transport;
 
 /// The state of the playback buttons.
 pub fn draw(session: &Session) -> Transport {

@@ -5,7 +5,7 @@
 
 use slotlab_common::primitives::Time;
 
-use slotlab_common::i18n::{Lang, moment, seconds, signed_offset, text};
+use slotlab_common::i18n::{Lang, seconds, signed_offset, text};
 
 /// Seconds with a tenth of a millisecond: `16.7840`.
 pub fn precise_seconds(zero: Time, at: Time) -> String {

@@ -12,7 +12,7 @@ use captions::PacketTexts;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::order::Arrange;
 use slotlab_engine::sim::Place;
-use slotlab_ui_protocol::view::packets::{ArrivedPacket, Flight, Glyph, Packets, Traffic};
+use slotlab_ui_protocol::view::packets::{ArrivedPacket, Flight, Glyph, Packets};
 use slotlab_ui_protocol::view::point::Point;
 
 /// The data needed to draw one packet.
