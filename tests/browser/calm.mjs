@@ -27,7 +27,7 @@ for (const [name, options] of Object.entries(devices)) {
     expect(await faults(page)).toEqual([]);
   });
 
-  test(`on a ${name} the tour's button keeps its place and the focus, and leads to the course`, async ({ open }) => {
+  test(`on a ${name} the tour's button keeps its place and the focus, and the course is offered beside it`, async ({ open }) => {
     const page = await open({ ...options, pace: 'step', reducedMotion: 'reduce' });
     await ready(page);
     await page.locator('#first').waitFor({ state: 'detached' });
@@ -47,13 +47,23 @@ for (const [name, options] of Object.entries(devices)) {
     await expect(main).toHaveClass(/danger/);
     await expect(page.locator('#card.is-tour')).toContainText('95');
     await advance();
-    expect(await readChapters(page, advance)).toBeGreaterThanOrEqual(6);
+    let nextEnd = 0;
+    const next = async () => {
+      nextEnd = Math.max(nextEnd, await main.evaluate((it) => it.getBoundingClientRect().right));
+      await advance();
+    };
+    expect(await readChapters(page, next)).toBeGreaterThanOrEqual(6);
     await expect(page.locator('#card.is-tour')).toContainText('95');
-    await expect(page.locator('.course-offer')).toHaveCount(0);
-    await expect(main).toHaveText(/course|코스/);
+    const course = button(card(page), /course|코스/);
+    expect((await course.boundingBox()).x, 'the course is not where Next was').toBeGreaterThan(nextEnd);
+    await expect(main).toBeDisabled();
     await expect(story(page)).toBeVisible();
     await screenshot(page, `calm-${name}-end`);
     await advance();
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await card(page).locator('.to-details').click();
+    await expect(button(card(page), /Replay with one change|하나만 바꿔/)).toBeVisible();
+    await course.click();
     await expect(page.getByRole('dialog')).toBeVisible();
   });
 }

@@ -85,7 +85,7 @@ async function takeTour(user) {
   await user.until(() => {
     const next = document.querySelector('#app:not([data-awaits]) .main-action');
     if (next?.textContent.trim() === 'Next') next.click();
-    return document.querySelector('.is-summary .main-action')?.textContent.includes('course') ? null : document.body.innerText;
+    return document.querySelector('.is-summary .course-offer')?.textContent.includes('course') ? null : document.body.innerText;
   });
   await user.sees('#card.is-tour', 'Tour complete');
   await user.run('hset b city seoul', '(integer) 1');

@@ -170,6 +170,7 @@ fn action((index, action): (usize, &CardAction), dispatch: &Callback<Message>) -
         ActionStyle::Main => ("btn pri main-action", None),
         ActionStyle::Danger => ("btn danger main-action", Some(Icon::Power)),
         ActionStyle::Plain => ("btn", None),
+        ActionStyle::Course if action.button.is_on => ("btn pri course-offer", None),
         ActionStyle::Course => ("btn course-offer", None),
     };
     // The main button has a constant key, so it keeps its element and the focus. The others are keyed by label, so one

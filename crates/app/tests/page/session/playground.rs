@@ -83,7 +83,8 @@ fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
     let (mut labels, mut statuses) = (Vec::new(), Vec::new());
     for frame in 0..1000 {
         statuses.push(status(&tab));
-        labels.push(main_button(&tab).expect("there is a main button").label);
+        let main = main_button(&tab).expect("there is a main button");
+        labels.push((main.label, main.message.is_some()));
         labels.dedup();
         match frame % 20 {
             _ if labels.len() == 5 => break,
@@ -91,10 +92,15 @@ fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
             _ => tab.send(Message::Frame { elapsed: 50_000 }),
         }
     }
-    assert_eq!(
-        labels,
-        ["Add 300 keys", "Adding…", "Kill 7001", "Next", "Continue with the course"]
-    );
+    let expected = [
+        ("Add 300 keys", true),
+        ("Adding…", false),
+        ("Kill 7001", true),
+        ("Next", true),
+        ("Next", false),
+    ];
+    assert_eq!(labels, expected.map(|(label, is_enabled)| (label.to_owned(), is_enabled)));
+    assert_has(&card(&tab).announcement, "Next action: Continue with the course.");
     for part in ["7001 holds 95 keys", "No node serves slots 0–5460", "flags it PFAIL"] {
         assert!(statuses.iter().any(|it| it.contains(part)), "{part}");
     }

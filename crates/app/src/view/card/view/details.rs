@@ -38,6 +38,7 @@ pub(super) fn draw(
     if operation.is_some_and(|it| matches!(it.kind, Kind::Join(_))) {
         details.figures.iter_mut().for_each(|it| it.began.clear());
     }
+    details.actions.clone_from(&shown.more_actions);
     details.actions.extend(details.figures.iter().flat_map(|it| actions(source, it)));
     details.actions.extend(super::setup::open_button(source));
     let screen = session.screen();

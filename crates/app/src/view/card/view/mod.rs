@@ -196,9 +196,10 @@ fn finish(session: &Session, view: &View, draft: Draft) -> Card {
     }
     parts.extend(card.notes.iter().map(Rich::to_text));
     let is_next_action = |it: &&CardAction| it.style.is_main() || card.kind != CardKind::Editor;
-    let next = card
-        .actions
-        .first()
+    let highlighted =
+        card.actions.iter().find(|it| it.style == ActionStyle::Course && it.button.is_on);
+    let next = highlighted
+        .or(card.actions.first())
         .filter(is_next_action)
         .filter(|it| it.button.message.is_some() && !is_brief);
     parts.extend(next.map(|it| {

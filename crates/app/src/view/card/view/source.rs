@@ -36,6 +36,8 @@ pub(super) struct Draft {
     pub(super) story: Option<usize>,
     /// Further text for Details.
     pub(super) paragraphs: Vec<Rich>,
+    /// Further buttons for Details.
+    pub(super) more_actions: Vec<Button>,
     /// Whether the text has counts that change while time runs.
     pub(super) has_live_counts: bool,
     /// The title and the text that a screen reader hears, if they differ from those that are shown.
@@ -56,6 +58,7 @@ impl Draft {
             status: Status::Lasting,
             story: None,
             paragraphs: Vec::new(),
+            more_actions: Vec::new(),
             has_live_counts: false,
             aria_label: None,
         }

@@ -46,11 +46,20 @@ pub(super) fn draw(source: &Source<'_>, latest: &Draft) -> Option<Draft> {
         draft.card.label = word(source.lang, "steps-finished");
     }
     if session.screen().has_site_links {
-        let course = source
-            .button("steps-course", Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
-        draft.card.actions.insert(0, action(course, ActionStyle::Main));
+        lead_to_course(source, &mut draft);
     }
     Some(draft)
+}
+
+/// Offers the course beside a disabled Next, so that one press too many does nothing. The card's other actions move
+/// into Details.
+fn lead_to_course(source: &Source<'_>, draft: &mut Draft) {
+    let next = source.button("pace-next", next_message(source.session));
+    let course =
+        source.button("steps-course", Message::Page(PageMessage::Dialog(Some(Dialog::Lessons))));
+    draft.more_actions.extend(draft.card.actions.drain(..).map(|it| it.button));
+    draft.add(next.disabled(word(source.lang, "steps-finished")), ActionStyle::Main);
+    draft.add(Button { is_on: true, ..course }, ActionStyle::Course);
 }
 
 /// The card of the introductory tour: add keys, kill a master, and watch. It is not shown in a shared run.
