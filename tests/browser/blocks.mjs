@@ -6,7 +6,7 @@ import { expect as baseExpect } from '@playwright/test';
 import { article, home } from './elsewhere.mjs';
 import { check, patience, phone, screenshot, test } from './harness.mjs';
 import { startServer } from './server.mjs';
-import { html, project, runBlock, serve } from './site.mjs';
+import { html, project, runBlock, serve, snippets } from './site.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -212,4 +212,35 @@ test('a browser that asks to save data downloads nothing before Run', async ({ o
   await page.clock.runFor(10_000);
   expect(server.log.map(({ path }) => path)).toEqual(['blocks.js']);
   expect(await runBlock(blockOf(page))).toEqual(['PONG']);
+});
+
+/** Runs in a figure's frame. In every frame of an animation, notes the texts that an arrow or a travelling shape covers. */
+function watchCoveredTexts() {
+  globalThis.covered = new Set();
+  const look = () => {
+    const shapes = [...document.querySelectorAll('.hop-travel, .stage-svg .hop')].map((it) => [it, it.getBoundingClientRect()]);
+    // Only for an upright arrow is the rectangle as thin as the arrow.
+    const covering = shapes.filter(([it, box]) => it.matches('.hop-travel') || box.width < 16);
+    for (const text of document.querySelectorAll('.stage-svg text:not(.hop-travel *)')) {
+      const { left, right, top, bottom } = text.getBoundingClientRect();
+      const covers = ([, box]) => box.left < right && left < box.right && box.top < bottom - 3 && top + 3 < box.bottom;
+      if (covering.some(covers)) globalThis.covered.add(text.textContent);
+    }
+    requestAnimationFrame(look);
+  };
+  look();
+}
+
+test("on a phone, the hops of the manual's hash tag example cover no label", async ({ open }) => {
+  const [first, second] = snippets('console', 'learn/hashing.md').map((it) => `<pre>${it}</pre>`);
+  const path = await serve({ 'index.html': html(`<main style="margin: 16px; overflow: auto">${first}${second}</main>${script}`) });
+  const page = await open({ path, viewport: phone, realTime: true, reducedMotion: 'no-preference', init: watchCoveredTexts });
+  await runBlock(blockOf(page));
+  await runBlock(blockOf(page, 1));
+  await page.locator('iframe').scrollIntoViewIfNeeded();
+  const stage = page.frameLocator('iframe').locator('.stage-svg');
+  await stage.filter({ hasText: '"book"', hasNot: page.frameLocator('iframe').locator('.hop-travel') }).waitFor();
+  await screenshot(page, 'block-hash-tag');
+  expect.soft(await stage.evaluate(() => [...globalThis.covered])).toEqual([]);
+  await expect(stage).toContainText('{user:1}:cart');
 });

@@ -31,7 +31,7 @@ pub(super) fn hops(client: &ClientDrawing) -> Html {
     html! {
         <>
             <>{ for done.iter().flat_map(|it| &it.arrows).map(shape) }</>
-            <>{ for done.iter().flat_map(|it| &it.label).map(shape) }</>
+            <>{ for client.hops.iter().flat_map(|it| &it.label).map(shape) }</>
             if let Some(it) = &client.hop_animation {
                 <g class="hop-ahead">{ for ahead.iter().flat_map(|it| &it.arrows).map(shape) }</g>
                 <>{ for it.paths.iter().enumerate().map(|(index, path)| hop_animation(it, index, *path)) }</>

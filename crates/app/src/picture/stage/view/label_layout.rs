@@ -22,6 +22,8 @@ pub struct LabelLayout {
     size: (f64, f64),
     obstacles: Vec<Obstacle>,
     lines: Vec<(Point, Point)>,
+    /// The lines that are drawn above all labels.
+    arrows: Vec<(Point, Point)>,
     /// The ring's centre, inner radius and outer radius.
     ring: (Point, f64, f64),
 }
@@ -54,6 +56,11 @@ impl LabelLayout {
     /// Adds a line that labels cover only if no other position is free.
     pub fn avoid(&mut self, from: Point, to: Point) {
         self.lines.push((from, to));
+    }
+    /// Like `avoid`, for a line that would strike through a label.
+    pub(crate) fn avoid_arrow(&mut self, from: Point, to: Point) {
+        self.avoid(from, to);
+        self.arrows.push((from, to));
     }
     /// Sets the ring, which labels cover only if no other position is free.
     pub(crate) fn avoid_ring(&mut self, center: Point, inner: f64, outer: f64) {
@@ -133,6 +140,7 @@ impl LabelLayout {
         let free = areas.filter(|(_, area)| {
             self.is_free(area)
                 && fits(area)
+                && !(label_text.is_off_arrows && self.arrows.iter().any(|it| area.is_crossed(*it)))
                 && label_text.disc_center.is_none_or(|disc_at| self.is_beside(area, disc_at))
         });
         let mut cheapest = None;
@@ -210,6 +218,8 @@ pub struct LabelText {
     pill: Option<&'static str>,
     /// The highest acceptable cost. Important labels may cover lines; others are omitted instead.
     max_cost: u32,
+    /// Whether the label is omitted rather than crossed by an arrow, whatever the cost.
+    is_off_arrows: bool,
     /// The centre of the disc that the label describes. The label must be nearer to it than to any other disc.
     disc_center: Option<Point>,
     /// A single word to show if the full text does not fit.
@@ -225,6 +235,7 @@ impl LabelText {
             lines,
             pill: None,
             max_cost: u32::MAX,
+            is_off_arrows: false,
             disc_center: None,
             fallback: None,
             bounds: None,
@@ -250,6 +261,11 @@ impl LabelText {
     #[must_use]
     pub(crate) fn off_ring(&self) -> LabelText {
         LabelText { max_cost: self.max_cost.min(RING_COST - 1), ..self.clone() }
+    }
+    /// Omits the label rather than let an arrow cross it.
+    #[must_use]
+    pub(crate) fn off_arrows(self) -> LabelText {
+        LabelText { is_off_arrows: true, ..self }
     }
     /// Attaches the label to the disc with this centre.
     #[must_use]

@@ -5,7 +5,7 @@ use super::side_label::{self, offset_right};
 use crate::picture::diagrams::view::canvas::{arrow_path, at, label, line, pill};
 use crate::picture::stage::view::geometry::Point;
 use crate::picture::stage::view::label_layout::{Area, LabelLayout, meets_ring};
-use crate::picture::stage::view::layout::{DiscPosition, Ring};
+use crate::picture::stage::view::layout::{DiscPosition, Ring, is_narrow};
 use crate::simulation::requests::hops::{Hop, HopKind};
 use crate::simulation::requests::wording::RequestText;
 use crate::text_width::{Typeface, fit, width};
@@ -16,6 +16,8 @@ use slotlab_ui_protocol::view::diagram::Shape;
 
 /// The diameter of a hop's number, in pixels.
 const BADGE: f64 = 17.0;
+/// The diameter of the dot that travels along an arrow, in pixels. It passes the labels beside the arrow.
+const DOT: f64 = 9.0;
 /// The distance between two arrows to the same node, in pixels.
 const ARROW_SPACING: f64 = 9.0;
 /// A shorter gap between two discs gets a curved arrow beside it. In pixels.
@@ -41,7 +43,7 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
     let hops = &request.hops;
     let arrows: Vec<Arrows> =
         (0..hops.len()).map(|index| arrows(source, &request, index, layout)).collect();
-    arrows.iter().flat_map(|it| &it.lines).for_each(|it| layout.avoid(it.0, it.1));
+    arrows.iter().flat_map(|it| &it.lines).for_each(|it| layout.avoid_arrow(it.0, it.1));
     // All labels are placed at once, so that none moves when a later hop appears. A lost write comes first.
     let mut order: Vec<usize> = (0..hops.len()).collect();
     order.arrange_by(|it| !matches!(hops[*it].kind, HopKind::Lost | HopKind::NotReplicated));
@@ -53,22 +55,24 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
     for (index, (hop, Arrows { nodes, shapes, lines })) in hops.iter().zip(arrows).enumerate() {
         let (texts, tone) = (texts(source, &request, index), request.tone(hop).class());
         let placed = places[index].take();
-        if requests.position() == Some((index, true)) {
-            // The label that travels stays inside the stage.
-            let (margin, width) = (size(&texts[1]).0 / 2.0 + 7.0, source.scene.size.0);
-            let clamp_to_stage = |it: Point| at(it.x.min(width - margin).max(margin), it.y);
+        let is_travelling = requests.position() == Some((index, true));
+        // On a narrow stage a moving label would cover the others, so it stays in its place and a dot travels.
+        let is_label_travelling = is_travelling && !is_narrow(source.scene.size);
+        if is_travelling {
+            let (shapes, width) = if is_label_travelling {
+                (token(index, &texts[1], tone), size(&texts[1]).0)
+            } else {
+                (vec![pill(&format!("hop-badge {tone}"), Point::default(), DOT, DOT)], DOT)
+            };
             drawing.hop_animation = Some(HopAnimation {
                 id: (request.operation.id.number(), index),
-                shapes: token(index, &texts[1], tone),
-                paths: lines
-                    .into_iter()
-                    .map(|(from, to)| (clamp_to_stage(from), clamp_to_stage(to)))
-                    .collect(),
+                shapes,
+                paths: lines.into_iter().map(|it| inside_stage(source, it, width)).collect(),
                 is_slow: !hop.replicas.is_empty(),
                 is_fast: requests.is_fast(),
             });
         }
-        let label = placed.iter().flat_map(|(area, text)| {
+        let label = placed.iter().filter(|_| !is_label_travelling).flat_map(|(area, text)| {
             label_background(source, *area)
                 .into_iter()
                 .chain(numbered(index, text, tone, *area, "halo"))
@@ -85,6 +89,13 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
     }
     drawing.hops.truncate(requests.position().map_or(hops.len(), |it| it.0 + 1));
     drawing.aria_label = request.sentences();
+}
+
+/// The line, with its ends moved so that something of this width stays inside the stage as it travels.
+fn inside_stage(source: &Source<'_>, (from, to): Line, width: f64) -> Line {
+    let margin = width / 2.0 + 7.0;
+    let clamp = |it: Point| at(it.x.min(source.scene.size.0 - margin).max(margin), it.y);
+    (clamp(from), clamp(to))
 }
 
 /// A long and a short text. They name the node if its disc does not.

@@ -24,6 +24,9 @@ use slotlab_ui_protocol::view::data::{Column, DataRing, KeyMark, KeyScale, PinBu
 const BADGE_HEIGHT: f64 = 24.0;
 /// The radius of the circle around a selected key.
 const SELECTION: f64 = 7.0;
+/// The widths at which a key's name is cut off, in pixels: at most, and on a small ring.
+const MAX_NAME_WIDTH: f64 = 150.0;
+const SHORT_NAME_WIDTH: f64 = 96.0;
 
 /// Writes the number of keys at the end of each spike, or farther along it where two would overlap.
 pub(super) fn number_spikes(columns: &Columns, ring: &mut DataRing, layout: &mut LabelLayout) {
@@ -103,7 +106,7 @@ pub(super) fn draw(
                 .iter()
                 .filter(|it| !marked.contains(&&it.key[..]) && !source.is_named(&it.key))
             {
-                callouts.place(dot.at, 6.0, vec![callouts.name(&dot.key, "")], true);
+                callouts.name_dot(&dot.key, dot.at);
             }
         }
         KeyScale::Stacks => {}
@@ -137,12 +140,33 @@ struct Callouts<'a> {
 
 impl Callouts<'_> {
     fn name(&self, key: &[u8], tone: &'static str) -> LabelLine {
-        let (face, max_width) = if self.source.is_small() {
-            (Typeface::MonoSmall, 96.0)
-        } else {
-            (Typeface::MonoBold, 150.0)
-        };
+        let max_width = if self.source.is_small() { SHORT_NAME_WIDTH } else { MAX_NAME_WIDTH };
+        self.name_within(key, tone, max_width)
+    }
+
+    fn name_within(&self, key: &[u8], tone: &'static str, max_width: f64) -> LabelLine {
+        let face = if self.source.is_small() { Typeface::MonoSmall } else { Typeface::MonoBold };
         LabelLine::new(fit(&argument(key), face, max_width), face, tone)
+    }
+
+    /// Names a key's dot, in full if there is room. No arrow crosses the name: it goes outside the ring instead, or is
+    /// left out.
+    fn name_dot(&mut self, key: &[u8], dot: Point) {
+        let [long, short] = [self.name_within(key, "", MAX_NAME_WIDTH), self.name(key, "")]
+            .map(|it| LabelText::new(vec![it]).off_arrows());
+        let inside = self.positions_near(dot);
+        let has_hops = !self.ring.client.hops.is_empty();
+        let outside = if has_hops { self.positions_outside(dot, 0.0) } else { Vec::new() };
+        let attempts = [
+            (long.clone().without_overlap(), &inside),
+            (long.without_overlap(), &outside),
+            (short.off_ring(), &inside),
+            (short.off_ring(), &outside),
+            (short, &inside),
+        ];
+        if let Some(placed) = attempts.iter().find_map(|(text, at)| self.layout.place(text, at)) {
+            self.add(dot, 6.0, placed);
+        }
     }
 
     /// A lost value gets a line of its own. On a narrow stage, so does the node that alone has a pin's value.
@@ -250,6 +274,13 @@ impl Callouts<'_> {
         inside.map(|at| LabelPosition { at, anchor: Anchor::Middle, anchor_y: 0.5 }).collect()
     }
 
+    /// Positions outside the ring, about `turn` degrees from `target`.
+    fn positions_outside(&self, target: Point, turn: f64) -> Vec<LabelPosition> {
+        let ring = self.source.scene.layout.ring;
+        let angle = (target.x - ring.center.x).atan2(ring.center.y - target.y).to_degrees();
+        outside_slot(&ring, angle + turn)
+    }
+
     /// Places text outside the ring, about `turn` degrees from `target`. A button needs room for its arrow.
     fn place_outside(
         &mut self,
@@ -258,9 +289,7 @@ impl Callouts<'_> {
         lines: &[LabelLine],
         is_button: bool,
     ) -> bool {
-        let ring = self.source.scene.layout.ring;
-        let angle = (target.x - ring.center.x).atan2(ring.center.y - target.y).to_degrees();
-        let candidates = outside_slot(&ring, angle + turn);
+        let candidates = self.positions_outside(target, turn);
         let with_arrow =
             |area: &Area| Area { width: area.width + if is_button { 16.0 } else { 0.0 }, ..*area };
         let layout_before = self.layout.clone();
