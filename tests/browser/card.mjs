@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, card, controlTab, more, nodeIs, press, ready, writePinned } from './learner.mjs';
+import { button, card, controlTab, more, nodeIs, press, ready, say, writePinned } from './learner.mjs';
 import { expectRoom } from './room.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -66,6 +66,37 @@ for (const [name, options] of Object.entries(DEVICES)) {
     await shows(page, '.is-diagnosis:has(.result.is-passing)');
     await expectRoom(page, 'an outage');
     await screenshot(page, `card-diagnosis-${name}`);
+  });
+}
+
+/** Runs in the page: the lines of the card's text, and its buttons, that are partly covered. */
+function cutParts() {
+  const text = document.createRange();
+  text.selectNodeContents(document.querySelector('#card .card-text'));
+  const parts = [[document.querySelector('#card .card-body'), text], ...[...document.querySelectorAll('#card .card-actions .btn')].map((it) => [it, it])];
+  return parts.filter(([owner, part]) => [...part.getClientRects()].some(({ left, width, top, bottom }) => (
+    0 < width && [top + 2, bottom - 2].some((y) => !owner.contains(document.elementFromPoint(left + width / 2, y)))
+  ))).map(([owner]) => owner.textContent);
+}
+
+for (const [name, options] of Object.entries({ ...DEVICES, 'a narrow window': { viewport: phone } }).filter(([, it]) => it.viewport === phone)) {
+  test(`in ${name} the card is whole while the prompt has the focus`, async ({ open }) => {
+    const page = await open({ ...options, reducedMotion: 'reduce', pace: 'step' });
+    const expectWhole = async (selector) => {
+      await page.locator(`#card${selector}`).waitFor();
+      await page.locator('#cli').focus();
+      await expect.poll(() => page.evaluate(cutParts), selector).toEqual([]);
+    };
+    await ready(page);
+    await page.locator('#first').waitFor({ state: 'detached' });
+    await expectWhole('.is-tour');
+    await say(page, 'set user:1 a', 'OK');
+    await expectWhole(':has(.danger)');
+    await screenshot(page, `card-prompt-${name}`);
+    await page.locator('.main-action').click();
+    await expectWhole('.is-chapter');
+    await page.locator('#cli').blur();
+    for (const part of ['.main-action', '.tab-panel', '.control-bar > div']) await expect(page.locator(`#app ${part}`)).toBeInViewport({ ratio: 0.99 });
   });
 }
 

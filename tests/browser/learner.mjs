@@ -98,6 +98,8 @@ export async function tab(page, name) {
  * @param {'nodes' | 'keys' | 'failures'} name
  */
 export async function controlTab(page, name) {
+  // On a phone, the bar gives way while the prompt has the focus.
+  if (await page.locator('#app .control-bar').evaluate((it) => it.clientHeight === 0)) await page.locator('#cli').blur();
   await page.locator(`#app #tab-${name}`).click();
   await page.locator(`#app #tab-${name}[aria-selected=true]`).waitFor();
 }
