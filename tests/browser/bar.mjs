@@ -135,25 +135,30 @@ function cutParts(status) {
 }
 
 for (const locale of ['en-US', 'ko-KR']) {
-  test(`a phone's header has the whole status, the clock and Redo: ${locale}`, async ({ open }) => {
+  test(`a phone's header has the whole status, the clock, and Redo after an Undo that stays in place: ${locale}`, async ({ open }) => {
     const page = await open({ realTime: true, viewport: phone, locale, hasTouch: true, isMobile: true, pace: 'step', path: '?keys=user:1..300' });
     const [status, redo] = [page.locator('#app .state'), page.locator('#app .redo')];
-    /** @param {string[]} parts */
+    /** Returns where Undo is in each window. @param {string[]} parts */
     const expectHeader = async (parts) => {
-      for (const viewport of [{ width: 844, height: 390 }, { width: 360, height: 640 }, phone]) {
+      const places = [];
+      for (const viewport of [{ width: 600, height: 800 }, { width: 844, height: 390 }, { width: 360, height: 640 }, phone]) {
         await page.setViewportSize(viewport);
         const soft = expect.configure({ soft: true });
         await soft.poll(() => status.evaluate(cutParts), `the status at ${viewport.width}`).toEqual([]);
         for (const part of parts) await soft(page.locator(`#app ${part}`)).toBeInViewport({ ratio: 0.99 });
+        const undo = await page.locator('#app .undo').boundingBox();
+        if (parts.includes('.redo')) soft((await redo.boundingBox()).x, `Redo at ${viewport.width}`).toBeGreaterThan(undo.x);
+        places.push(undo);
       }
+      return places;
     };
     await expect(status).toContainText('300');
     for (const name of ['7001', '7004', '7003']) await press(page, name, 'k');
     await expect(status).toContainText('10922');
-    await expectHeader(['#labs', '.to-timeline', '.undo', '.to-more']);
+    const undoPlaces = await expectHeader(['#labs', '.to-timeline', '.undo', '.to-more']);
     await page.locator('#app .undo').tap();
     await expect(status).toContainText('5461');
-    await expectHeader(['#labs', '.to-timeline', '.redo', '.undo', '.to-more']);
+    expect(await expectHeader(['#labs', '.to-timeline', '.redo', '.undo', '.to-more'])).toEqual(undoPlaces);
     await screenshot(page, `header-redo-${locale}`);
     await redo.tap();
     await expect(status).toContainText('10922');

@@ -35,8 +35,7 @@ pub(crate) fn UndoButton(UndoButtonProps { undo, lang }: &UndoButtonProps) -> Ht
             <button class="btn bare undo" aria-disabled={off} {title} onclick={dispatch.reform(|_: MouseEvent| Message::Undo(UndoMessage::Undo))}>
                 <IconView icon={Icon::Undo} /><span>{ word(*lang, "undo") }</span>
             </button>
-            // Redo's space is always reserved, so that Undo does not move between presses. A phone has no space for
-            // that, and shows Redo before Undo only while there is something to redo.
+            // Redo is always rendered, so that the style sheet can keep its space and Undo does not move between presses.
             <button class="ib redo" aria-disabled={undo.redo.is_none().to_string()} aria-label={again.clone()} title={again}
                 onclick={dispatch.reform(|_: MouseEvent| Message::Undo(UndoMessage::Redo))}><IconView icon={Icon::Redo} /></button>
         </>
