@@ -19,7 +19,7 @@ roster-account = { $count ->
         [one] 1 roster
        *[other] { $count } rosters
     }
-roster-unused = This looks like a roster. To use it, choose it under “Roster”, or with --roster on the command line.
+roster-unused = This looks like a roster. To use it, choose it under “Roster”.
 
 roster-header-row = Header row
 roster-role-name = Full name
@@ -88,6 +88,7 @@ roster-result-level = Your grade is “{ $grade }”.
 
 ## The command line
 
+roster-option-file = This looks like a roster. To use it, pass it with --roster.
 roster-option-source = --exercise takes the assignment’s file or link.
 roster-option-column = --column score=HEADER or score=NUMBER chooses the column, and --column score= adds a new one.
 roster-option-points = --points N gives the points for a full score.

@@ -13,7 +13,7 @@ roster-skipped = 학생이 아닌 행: { $list }.
 roster-other-sheets = { $file }만 사용합니다. 사용하지 않은 시트: { $list }.
 roster-preview = 명단 앞부분 미리 보기
 roster-account = 명단 { $count }개
-roster-unused = 명단으로 보입니다. 사용하려면 ‘명단’에서 이 파일을 고르세요. 명령줄에서는 --roster로 지정합니다.
+roster-unused = 명단으로 보입니다. 사용하려면 ‘명단’에서 이 파일을 고르세요.
 
 roster-header-row = 머리글 행
 roster-role-name = 성명
@@ -82,6 +82,7 @@ roster-result-level = 등급은 ‘{ $grade }’입니다.
 
 ## The command line
 
+roster-option-file = 명단으로 보입니다. 사용하려면 --roster로 지정하세요.
 roster-option-source = --exercise에 과제 파일이나 링크를 지정하세요.
 roster-option-column = --column score=머리글 또는 score=번호로 열을 고릅니다. --column score=만 쓰면 새 열을 추가합니다.
 roster-option-points = 만점은 --points N으로 지정합니다.

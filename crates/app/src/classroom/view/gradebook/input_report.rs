@@ -13,10 +13,11 @@ use slotlab_common::i18n::{Arg, Lang, text, upload_error, word};
 use slotlab_common::primitives::order::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The report: a headline such as `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each input that was
-/// not graded.
+/// The command line's report: a headline such as `31 files: 29 graded, 1 duplicate, 1 unreadable`, then a line for each
+/// input that was not graded.
 pub fn input_summary(lang: Lang, grader: &Grader) -> String {
-    let lines = problems(lang, grader).into_iter().map(|line| format!("  {line}\n"));
+    let problems = problems(lang, grader, &word(lang, "roster-option-file"));
+    let lines = problems.into_iter().map(|line| format!("  {line}\n"));
     format!("{}\n{}", headline(lang, grader), lines.collect::<String>())
 }
 
@@ -67,10 +68,11 @@ pub(super) fn headline(lang: Lang, grader: &Grader) -> String {
 }
 
 /// The problems of the last input, then earlier unreadable inputs that are not dismissed and that no row names.
-pub(super) fn problems(lang: Lang, grader: &Grader) -> Vec<String> {
+/// `roster_advice` says how to use a roster that was not taken.
+pub(super) fn problems(lang: Lang, grader: &Grader, roster_advice: &str) -> Vec<String> {
     let items = grader.report.items.iter().zip(grader.statuses());
     let line = |((source, outcome), (status, entry)): (&(String, InputOutcome), _)| {
-        Some(format!("{source}: {}", reason(lang, grader, outcome, status, entry)?))
+        Some(format!("{source}: {}", reason(lang, grader, outcome, status, entry, roster_advice)?))
     };
     let unreadable =
         grader.report.items.iter().filter(|it| matches!(it.1, InputOutcome::Unreadable(_)));
@@ -94,12 +96,13 @@ fn reason(
     outcome: &InputOutcome,
     status: InputStatus,
     entry: Option<&GradebookEntry>,
+    roster_advice: &str,
 ) -> Option<String> {
     Some(match outcome {
         InputOutcome::Handout
         | InputOutcome::Repeated
         | InputOutcome::Roster { is_used: true, .. } => return None,
-        InputOutcome::Roster { .. } => word(lang, "roster-unused"),
+        InputOutcome::Roster { .. } => roster_advice.to_owned(),
         InputOutcome::Duplicate(name) => {
             text(lang, "account-why-duplicate", &[("name", name.as_str().into())])
         }

@@ -75,7 +75,11 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
         },
         warnings: warnings.iter().filter(|it| it.1).map(|(id, _)| word(lang, id)).collect(),
         input_summary: input_report::headline(lang, grader),
-        problems: if is_loading { Vec::new() } else { input_report::problems(lang, grader) },
+        problems: if is_loading {
+            Vec::new()
+        } else {
+            input_report::problems(lang, grader, &word(lang, "roster-unused"))
+        },
         columns: columns.collect(),
         csv: if is_complete { csv_of(&cells(lang, &titles, &rows, false)) } else { String::new() },
         rows: with_kept_grades(lang, grader, &table, rows),

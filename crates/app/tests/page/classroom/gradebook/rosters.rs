@@ -5,8 +5,11 @@ mod upload;
 use super::{Teacher, digest, file, hand, set};
 use crate::browser::Browser;
 use crate::view;
+use slotlab_app::classroom::view::command_line::results;
+use slotlab_app::classroom::view::gradebook::input_summary;
 use slotlab_app::classroom::{ClassroomMessage, GradebookMessage, HandOutMessage};
 use slotlab_app::formats::{AnswerLog, Assignment, ExerciseAttempt, Handout};
+use slotlab_common::i18n::Lang;
 use slotlab_common::model::files::{UploadError, zip};
 use slotlab_ui_protocol::messages::roster::{RosterChoice, RosterMessage};
 use slotlab_ui_protocol::messages::{Message, ProjectMessage};
@@ -211,13 +214,24 @@ fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
     let students = "가나다=20260003|강산들=00006006|Four, Delta=20260004";
     assert_eq!(teacher.students(), students);
     teacher.send(ProjectMessage::Uploads(uploads("other.csv", KOREAN.as_bytes())));
-    assert!(teacher.view().gradebook.problems[0].contains("looks like a roster"));
+    assert_eq!(
+        teacher.view().gradebook.problems,
+        ["other.csv: This looks like a roster. To use it, choose it under “Roster”."]
+    );
     for (path, bytes) in
         [("a.xlsx", &WORKBOOK[..900]), ("a.xls", b"\xd0\xcf\x11\xe0\0\0\0\0"), ("a.csv", b"")]
     {
         teacher.classroom(message(RosterMessage::Files(uploads(path, bytes))));
         assert_eq!((&*teacher.students(), teacher.roster().errors.len()), (students, 1), "{path}");
     }
+}
+
+#[test]
+fn the_command_line_names_its_option_for_an_unused_roster() {
+    let mut grader = results::grader(Vec::new(), &[]);
+    grader.add(&uploads("other.csv", KOREAN.as_bytes()));
+    let summary = input_summary(Lang::En, &grader);
+    assert!(summary.ends_with("To use it, pass it with --roster.\n"), "{summary}");
 }
 
 #[test]
