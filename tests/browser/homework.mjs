@@ -95,6 +95,10 @@ test('individual homework comes back as scores and feedback, and a copied answer
   await teacher.getByLabel(/^Hand-ins/).fill(all.map(({ link }) => link).join('\n'));
   await button(teacher, 'Add').click();
   await expect(teacher.locator('.scores td.average')).toHaveText(['100', '0', '100', '67', '33']);
+  await expect(teacher.locator('.scores .points')).toHaveText(['2 of 3 points', '1 of 3 points']);
+  await expect(teacher.locator('.scores .notes', { hasText: 'points' })).toHaveCount(0);
+  await teacher.locator('.scores').scrollIntoViewIfNeeded();
+  await screenshot(teacher, 'homework-gradebook');
   await teacher.getByText('Feedback and wrong answers').click();
   await expect(teacher.locator('.class-feedback li').first()).toContainText('2 of 5 students');
   expect(await download(teacher, 'Save wrong answers as CSV')).toContain('Beta Two; Écho Five');

@@ -51,6 +51,8 @@ pub struct StudentRow {
     pub handed_in_as: Vec<String>,
     /// For each column: a score from 0 to 100, or why there is none.
     pub scores: Vec<Result<usize, String>>,
+    /// For each column: the points behind a partial score, such as `3 of 4 points`.
+    pub points: Vec<Option<String>>,
     /// The mean, from 0 to 100.
     pub total: Option<usize>,
     /// Notes for the teacher to check.

@@ -11,27 +11,32 @@ use slotlab_ui_protocol::messages::Message;
 use slotlab_ui_protocol::view::button::Button;
 use slotlab_ui_protocol::view::teacher::Prompt;
 
+/// The points of a hand-in that counts by points and has earned some but not all.
+pub(super) fn partial_points(lang: Lang, counted: CountedEntry<'_>) -> Option<String> {
+    let is_partial = |(earned, possible): &Points| (1..*possible).contains(earned);
+    let points = matches!(counted.scoring, Scoring::Points).then(|| counted.points())?;
+    points.filter(is_partial).map(|it| points_text(lang, it))
+}
+
 /// A note on how a hand-in counts, unless its score needs no explanation.
 pub(super) fn scoring_note(lang: Lang, counted: CountedEntry<'_>) -> Option<String> {
-    let is_partial = |(earned, possible): &Points| (1..*possible).contains(earned);
     match counted.scoring {
         Scoring::SolvedTasks => None,
-        Scoring::Points => {
-            counted.points().filter(is_partial).map(|it| points_text(lang, it) + ".")
-        }
+        Scoring::Points => partial_points(lang, counted).map(|it| it + "."),
         Scoring::Outside => counted.percent().map(|_| word(lang, "points-not-counted")),
         Scoring::MissingAssignment(_) => Some(word(lang, "points-no-assignment")),
     }
 }
 
-/// The notes on how a student's hand-ins in one column count.
+/// The notes on how a student's hand-ins in one column count, without their points.
 pub(super) fn scoring_notes(
     lang: Lang,
     grader: &Grader,
     student: &StudentScores<'_>,
     column: usize,
 ) -> Vec<String> {
-    let mut notes = Vec::from_iter(student.best[column].and_then(|it| scoring_note(lang, it)));
+    let best = student.best[column].filter(|it| !matches!(it.scoring, Scoring::Points));
+    let mut notes = Vec::from_iter(best.and_then(|it| scoring_note(lang, it)));
     for entry in &student.entries[column] {
         let counted = grader.counted(entry, None);
         let note = match counted.scoring {

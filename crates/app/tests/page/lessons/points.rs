@@ -195,6 +195,8 @@ fn a_wrong_answer_costs_one_point_and_a_restart_costs_none() {
     let mut teacher = Tab::at("");
     assert_eq!([shown, teacher.average_with(&format!("{} {code}", week(1)))], [Some(80); 2]);
     let classroom = view::of(&teacher.session).classroom.expect("the dialog");
+    let row = &classroom.gradebook.rows[0];
+    assert_eq!((row.points[0].as_deref(), &*row.notes), (Some("4 of 5 points"), ""));
     for csv in [classroom.csv, classroom.gradebook.csv] {
         assert!(csv.contains("4 of 5 points") && csv.contains("\"80\""), "{csv}");
     }

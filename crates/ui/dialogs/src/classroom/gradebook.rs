@@ -123,8 +123,10 @@ fn row(
     [feedback, remove]: &[String; 2],
     dispatch: &Callback<Message>,
 ) -> Html {
-    let score = |score: &Result<usize, String>| match score {
-        Ok(score) => html! { <td class="score">{ score }</td> },
+    let score = |(score, points): (&Result<usize, String>, &Option<String>)| match score {
+        Ok(score) => html! {
+            <td class="score">{ score }if let Some(points) = points { { " " }<small class="points">{ points }</small> }</td>
+        },
         Err(reason) => html! { <td class="score sec">{ reason }</td> },
     };
     let [open, label] = [feedback, remove]
@@ -135,7 +137,7 @@ fn row(
                 { &student.name }
                 if !student.id.is_empty() { { " " }<small class="id">{ &student.id }</small> }
             </th>
-            { for student.scores.iter().map(score) }
+            { for student.scores.iter().zip(&student.points).map(score) }
             <td class="score average"><b>{ student.total.map(|total| total.to_string()).unwrap_or_default() }</b></td>
             <td class="notes">{ &student.notes }</td>
             <td><button class="btn bare" aria-label={open} onclick={dispatch.reform(move |_| Message::Feedback(FeedbackMessage::Edit(index)))}>{ feedback }</button></td>

@@ -16,6 +16,7 @@ pub use roster_messages::{roster_errors, roster_report};
 pub use slotlab_ui_protocol::view::gradebook::{GradebookView, ScoreColumn, StudentRow};
 pub(crate) use submitters::prompts;
 
+use super::outside_work::{partial_points, scoring_notes};
 use super::results::hand_in_error_text;
 use crate::Session;
 use crate::classroom::gradebook::{
@@ -33,13 +34,22 @@ use submitters::SubmissionNotes;
 /// The students who handed in each run, by column and checksum.
 type RunOwners<'a> = BTreeMap<(usize, u64), Vec<&'a str>>;
 
+/// Where a row states the points behind its partial scores.
+#[derive(Clone, Copy, PartialEq)]
+enum PointsPlace {
+    /// On the page, so that only a row that needs a decision has notes.
+    WithScores,
+    /// In a file or a terminal, where a score's cell holds only a number.
+    InNotes,
+}
+
 /// The open gradebook.
 pub(crate) fn draw(session: &Session) -> GradebookView {
     let (lang, classroom) = (session.page.lang, &session.classroom);
     let (grader, book) = (&classroom.grader, &classroom.grader.book);
     let table = grader.table();
     let titles = titles(lang, grader, &table);
-    let rows = rows(lang, grader, &table, &titles);
+    let rows = rows(lang, grader, &table, &titles, PointsPlace::WithScores);
     let chosen = classroom.chosen.as_ref().map(|exercise| exercise.digest.as_str());
     let columns =
         table.columns.iter().zip(&titles).map(|((digest, exercise), title)| ScoreColumn {
@@ -81,7 +91,7 @@ pub(crate) fn draw(session: &Session) -> GradebookView {
             input_report::problems(lang, grader, &word(lang, "roster-unused"))
         },
         columns: columns.collect(),
-        csv: if is_complete { csv_of(&cells(lang, &titles, &rows, false)) } else { String::new() },
+        csv: if is_complete { csv_of(&cells(lang, grader, &table, false)) } else { String::new() },
         rows: with_kept_grades(lang, grader, &table, rows),
         deleted: classroom
             .state
@@ -113,25 +123,24 @@ fn with_kept_grades(
 
 /// The gradebook for a spreadsheet. The cell of an exercise that was not handed in is empty.
 pub fn csv(lang: Lang, grader: &Grader) -> String {
-    let table = grader.table();
-    let titles = titles(lang, grader, &table);
-    csv_of(&cells(lang, &titles, &rows(lang, grader, &table, &titles), false))
+    csv_of(&cells(lang, grader, &grader.table(), false))
 }
 
 /// The gradebook as a terminal shows it.
 pub fn plain_text(lang: Lang, grader: &Grader) -> String {
     let table = grader.table();
-    let titles = titles(lang, grader, &table);
-    let cells = cells(lang, &titles, &rows(lang, grader, &table, &titles), true);
+    let cells = cells(lang, grader, &table, true);
     format!("{}\n\n{}", summary(lang, grader, &table), aligned(&cells))
 }
 
 fn cells(
     lang: Lang,
-    titles: &[String],
-    rows: &[StudentRow],
+    grader: &Grader,
+    table: &ScoreTable<'_>,
     shows_reasons: bool,
 ) -> Vec<Vec<String>> {
+    let titles = titles(lang, grader, table);
+    let rows = rows(lang, grader, table, &titles, PointsPlace::InNotes);
     let has_ids = rows.iter().any(|row| !row.id.is_empty());
     let line = |name: &str, id: &str, score_cells: Vec<String>, total: String, notes: &str| {
         let student_cells = std::iter::once(name).chain(has_ids.then_some(id)).map(str::to_owned);
@@ -148,10 +157,7 @@ fn cells(
         let total = row.total.map(|total| total.to_string()).unwrap_or_default();
         line(&row.name, &row.id, row.scores.iter().map(score).collect(), total, &row.notes)
     };
-    [line(&name, &id, titles.to_vec(), total, &notes)]
-        .into_iter()
-        .chain(rows.iter().map(row))
-        .collect()
+    [line(&name, &id, titles, total, &notes)].into_iter().chain(rows.iter().map(row)).collect()
 }
 
 fn summary(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> String {
@@ -174,7 +180,7 @@ fn summary(lang: Lang, grader: &Grader, table: &ScoreTable<'_>) -> String {
     }
 }
 
-fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) -> Vec<StudentRow> {
+fn run_owners<'a>(table: &'a ScoreTable<'_>) -> RunOwners<'a> {
     let mut run_owners = RunOwners::new();
     for student in &table.students {
         for (column, entries) in student.entries.iter().enumerate() {
@@ -183,6 +189,17 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
             }
         }
     }
+    run_owners
+}
+
+fn rows(
+    lang: Lang,
+    grader: &Grader,
+    table: &ScoreTable<'_>,
+    titles: &[String],
+    points_place: PointsPlace,
+) -> Vec<StudentRow> {
+    let run_owners = run_owners(table);
     let row = |(student, submitted): (&StudentScores<'_>, SubmissionNotes)| {
         let score = |(column, score): (usize, &Option<usize>)| {
             let entries = &student.entries[column];
@@ -205,7 +222,8 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
             notes.splice(..0, roster_notes(lang, student, &handed_in_as, table));
         }
         for (column, title) in titles.iter().enumerate() {
-            let column_notes = exercise_notes(lang, grader, student, column, &run_owners);
+            let column_notes =
+                exercise_notes(lang, grader, student, column, &run_owners, points_place);
             notes.extend(
                 (!column_notes.is_empty()).then(|| format!("{title}: {}", column_notes.join(" "))),
             );
@@ -222,6 +240,7 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
             id: student.id.clone() + &student.namesake_email,
             handed_in_as: handed_in_as.into_iter().chain(submitted.typed_names).collect(),
             scores: student.scores.iter().enumerate().map(score).collect(),
+            points: student_points(lang, student),
             total: student
                 .total
                 .filter(|_| !submitted.withheld.values().any(|is_open| *is_open))
@@ -230,6 +249,12 @@ fn rows(lang: Lang, grader: &Grader, table: &ScoreTable<'_>, titles: &[String]) 
         }
     };
     table.students.iter().zip(submitters::notes(lang, grader, table)).map(row).collect()
+}
+
+/// The points behind each partial score. A score that the teacher set has none.
+fn student_points(lang: Lang, student: &StudentScores<'_>) -> Vec<Option<String>> {
+    let columns = student.best.iter().zip(&student.overrides);
+    columns.map(|(best, set)| partial_points(lang, best.filter(|_| set.is_none())?)).collect()
 }
 
 fn roster_notes(
@@ -261,6 +286,7 @@ fn exercise_notes(
     student: &StudentScores<'_>,
     column: usize,
     owners: &RunOwners<'_>,
+    points_place: PointsPlace,
 ) -> Vec<String> {
     let entries = &student.entries[column];
     let scores = || entries.iter().filter_map(|entry| grader.score(entry));
@@ -289,7 +315,12 @@ fn exercise_notes(
     if entries.iter().filter_map(|it| grader.findings(it)).any(|it| !it.solutions.is_empty()) {
         notes.push(word(lang, "feedback-solution-opened"));
     }
-    notes.extend(super::outside_work::scoring_notes(lang, grader, student, column));
+    if points_place == PointsPlace::InNotes {
+        notes.extend(
+            student.best[column].and_then(|it| partial_points(lang, it)).map(|it| it + "."),
+        );
+    }
+    notes.extend(scoring_notes(lang, grader, student, column));
     notes.extend(student.overrides[column].map(|_| override_note(lang, student.graded[column])));
     notes
 }
