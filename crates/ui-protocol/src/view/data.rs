@@ -200,15 +200,17 @@ pub struct DrawnHop {
     pub label_area: Option<Area>,
 }
 
-/// A label that moves along a hop.
+/// A label or a dot that moves along a hop.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct HopAnimation {
     /// The numbers of the request and of the hop. Other numbers restart the animation.
     pub id: (u64, usize),
-    /// The start and the end of each line along which the label moves.
+    /// The start and the end of each line along which it moves.
     pub paths: Vec<(Point, Point)>,
-    /// The label, around the origin.
+    /// The label or the dot, around the origin.
     pub shapes: Vec<Shape>,
+    /// Whether the hop's label moves. Otherwise it is in its place from the start.
+    pub moves_label: bool,
     /// Whether the hop also goes to replicas, so that its animation takes longer.
     pub is_slow: bool,
     /// Whether requests are played at the fast pace, which shortens the animation.

@@ -28,10 +28,12 @@ pub(super) fn hops(client: &ClientDrawing) -> Html {
     let arrived_count =
         client.hops.len() - usize::from(client.hop_animation.is_some()).min(client.hops.len());
     let (done, ahead) = client.hops.split_at(arrived_count);
+    let moves_label = client.hop_animation.as_ref().is_some_and(|it| it.moves_label);
+    let labelled = if moves_label { done } else { &client.hops[..] };
     html! {
         <>
             <>{ for done.iter().flat_map(|it| &it.arrows).map(shape) }</>
-            <>{ for client.hops.iter().flat_map(|it| &it.label).map(shape) }</>
+            <>{ for labelled.iter().flat_map(|it| &it.label).map(shape) }</>
             if let Some(it) = &client.hop_animation {
                 <g class="hop-ahead">{ for ahead.iter().flat_map(|it| &it.arrows).map(shape) }</g>
                 <>{ for it.paths.iter().enumerate().map(|(index, path)| hop_animation(it, index, *path)) }</>

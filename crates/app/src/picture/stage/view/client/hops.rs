@@ -55,11 +55,10 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
     for (index, (hop, Arrows { nodes, shapes, lines })) in hops.iter().zip(arrows).enumerate() {
         let (texts, tone) = (texts(source, &request, index), request.tone(hop).class());
         let placed = places[index].take();
-        let is_travelling = requests.position() == Some((index, true));
-        // On a narrow stage a moving label would cover the others, so it stays in its place and a dot travels.
-        let is_label_travelling = is_travelling && !is_narrow(source.scene.size);
-        if is_travelling {
-            let (shapes, width) = if is_label_travelling {
+        if requests.position() == Some((index, true)) {
+            // On a narrow stage a moving label would cover the others, so a dot travels instead.
+            let moves_label = !is_narrow(source.scene.size);
+            let (shapes, width) = if moves_label {
                 (token(index, &texts[1], tone), size(&texts[1]).0)
             } else {
                 (vec![pill(&format!("hop-badge {tone}"), Point::default(), DOT, DOT)], DOT)
@@ -67,12 +66,13 @@ pub(super) fn draw(source: &Source<'_>, drawing: &mut ClientDrawing, layout: &mu
             drawing.hop_animation = Some(HopAnimation {
                 id: (request.operation.id.number(), index),
                 shapes,
+                moves_label,
                 paths: lines.into_iter().map(|it| inside_stage(source, it, width)).collect(),
                 is_slow: !hop.replicas.is_empty(),
                 is_fast: requests.is_fast(),
             });
         }
-        let label = placed.iter().filter(|_| !is_label_travelling).flat_map(|(area, text)| {
+        let label = placed.iter().flat_map(|(area, text)| {
             label_background(source, *area)
                 .into_iter()
                 .chain(numbered(index, text, tone, *area, "halo"))
