@@ -2,7 +2,7 @@
 
 import { expect } from '@playwright/test';
 import { laptop, patience, phone, test } from './harness.mjs';
-import { button, controlTab, hops, pin, readPinned, ready, writePinned } from './learner.mjs';
+import { button, controlTab, hops, pin, readPinned, ready, say, writePinned } from './learner.mjs';
 
 test.use({ realTime: true });
 
@@ -37,6 +37,11 @@ test('keys are previewed, added, found, edited and deleted by keyboard', async (
   for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await hasDots(page, 'served', 49);
   await soon(button(strip, /user:46/)).toBeFocused();
+
+  await say(page, 'hset user:46 name Ann', '(integer) 1');
+  await button(strip, 'Write…').press('Enter');
+  const reason = strip.getByText('Type: hash');
+  expect(await reason.evaluate((it) => it.scrollWidth - it.clientWidth), 'the reason is whole').toBe(0);
 });
 
 test('pinned keys are written and read in a wide and a narrow strip, and survive a reload', async ({ open }) => {
