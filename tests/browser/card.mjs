@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, card, controlTab, more, nodeIs, press, ready, say, writePinned } from './learner.mjs';
+import { button, card, controlTab, more, nodeIs, press, ready, say, view, writePinned } from './learner.mjs';
 import { expectRoom } from './room.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -99,6 +99,29 @@ for (const [name, options] of Object.entries({ ...DEVICES, 'a narrow window': { 
     for (const part of ['.main-action', '.tab-panel', '.control-bar > div']) await expect(page.locator(`#app ${part}`)).toBeInViewport({ ratio: 0.99 });
   });
 }
+
+test('on a phone, the other views and the notice of a shared lab leave the card and the controls whole', async ({ open }) => {
+  const options = { ...DEVICES['a phone'], reducedMotion: 'reduce', pace: 'step', realTime: true };
+  const expectWhole = async (page, name) => {
+    await view(page, name);
+    await page.locator('#card.is-chapter').waitFor();
+    await expect.poll(() => page.evaluate(cutParts), name).toEqual([]);
+    expect((await page.evaluate(inspect)).scrolling, name).toEqual([]);
+  };
+  const page = await open({ ...options, path: '?keys=user:1..30' });
+  await press(page, '7001', 'k');
+  await expectWhole(page, 'Hosts');
+  await screenshot(page, 'card-hosts');
+  await more(page, 'Share');
+  const { search, hash } = new URL(await page.locator('.share .field').first().inputValue());
+  await page.close();
+
+  const guest = await open({ ...options, path: search + hash });
+  await guest.locator('#app .greeting').waitFor();
+  await expectWhole(guest, 'Beliefs');
+  await screenshot(guest, 'card-shared-beliefs');
+  await expectWhole(guest, 'Ring');
+});
 
 test("one node's view of an outage gets the collecting command and no remedy, also in an embed on a phone", async ({ open }) => {
   const listing = readFileSync(new URL('../cases/what-if/faults/two-frozen.one.txt', import.meta.url), 'utf8');
