@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, card, controlTab, more, nodeIs, press, ready, writePinned } from './learner.mjs';
+import { button, card, controlTab, more, nodeIs, press, ready, say, view, writePinned } from './learner.mjs';
 import { expectRoom } from './room.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -68,6 +68,60 @@ for (const [name, options] of Object.entries(DEVICES)) {
     await screenshot(page, `card-diagnosis-${name}`);
   });
 }
+
+/** Runs in the page: the lines of the card's text, and its buttons, that are partly covered. */
+function cutParts() {
+  const text = document.createRange();
+  text.selectNodeContents(document.querySelector('#card .card-text'));
+  const parts = [[document.querySelector('#card .card-body'), text], ...[...document.querySelectorAll('#card .card-actions .btn')].map((it) => [it, it])];
+  return parts.filter(([owner, part]) => [...part.getClientRects()].some(({ left, width, top, bottom }) => (
+    0 < width && [top + 2, bottom - 2].some((y) => !owner.contains(document.elementFromPoint(left + width / 2, y)))
+  ))).map(([owner]) => owner.textContent);
+}
+
+for (const [name, options] of Object.entries({ ...DEVICES, 'a narrow window': { viewport: phone } }).filter(([, it]) => it.viewport === phone)) {
+  test(`in ${name} the card is whole while the prompt has the focus`, async ({ open }) => {
+    const page = await open({ ...options, reducedMotion: 'reduce', pace: 'step' });
+    const expectWhole = async (selector) => {
+      await page.locator(`#card${selector}`).waitFor();
+      await page.locator('#cli').focus();
+      await expect.poll(() => page.evaluate(cutParts), selector).toEqual([]);
+    };
+    await ready(page);
+    await page.locator('#first').waitFor({ state: 'detached' });
+    await expectWhole('.is-tour');
+    await say(page, 'set user:1 a', 'OK');
+    await expectWhole(':has(.danger)');
+    await screenshot(page, `card-prompt-${name}`);
+    await page.locator('.main-action').click();
+    await expectWhole('.is-chapter');
+    await page.locator('#cli').blur();
+    for (const part of ['.main-action', '.tab-panel', '.control-bar > div']) await expect(page.locator(`#app ${part}`)).toBeInViewport({ ratio: 0.99 });
+  });
+}
+
+test('on a phone, the other views and the notice of a shared lab leave the card and the controls whole', async ({ open }) => {
+  const options = { ...DEVICES['a phone'], reducedMotion: 'reduce', pace: 'step', realTime: true };
+  const expectWhole = async (page, name) => {
+    await view(page, name);
+    await page.locator('#card.is-chapter').waitFor();
+    await expect.poll(() => page.evaluate(cutParts), name).toEqual([]);
+    expect((await page.evaluate(inspect)).scrolling, name).toEqual([]);
+  };
+  const page = await open({ ...options, path: '?keys=user:1..30' });
+  await press(page, '7001', 'k');
+  await expectWhole(page, 'Hosts');
+  await screenshot(page, 'card-hosts');
+  await more(page, 'Share');
+  const { search, hash } = new URL(await page.locator('.share .field').first().inputValue());
+  await page.close();
+
+  const guest = await open({ ...options, path: search + hash });
+  await guest.locator('#app .greeting').waitFor();
+  await expectWhole(guest, 'Beliefs');
+  await screenshot(guest, 'card-shared-beliefs');
+  await expectWhole(guest, 'Ring');
+});
 
 test("one node's view of an outage gets the collecting command and no remedy, also in an embed on a phone", async ({ open }) => {
   const listing = readFileSync(new URL('../cases/what-if/faults/two-frozen.one.txt', import.meta.url), 'utf8');
