@@ -1,6 +1,5 @@
 //! Tests the locale files: every message exists in both languages and is used, and every fact has one.
 
-use slotlab_app::lessons::view::glossary;
 use slotlab_client_tools::compose::DiagnosticCode;
 use slotlab_common::i18n::{self, Lang, ids};
 use slotlab_common::model::ServerEvent;

@@ -5,6 +5,7 @@ mod goals;
 
 use crate::browser::{self, Browser};
 use crate::view;
+use slotlab_app::Session;
 use slotlab_app::classroom::grading::{Grade, Grading, TaskMistake};
 use slotlab_app::classroom::grading_job::GradingJob;
 use slotlab_app::classroom::results::ClassResults;
@@ -12,7 +13,6 @@ use slotlab_app::classroom::view::results::{csv, rows};
 use slotlab_app::formats::hand_in::HandInError;
 use slotlab_app::formats::{HandIn, Handout, Lesson, PartError, Task, parse_exercise};
 use slotlab_app::lessons::PartPhase;
-use slotlab_app::{Session, classroom};
 use slotlab_client_tools::compose::Files;
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::Action;

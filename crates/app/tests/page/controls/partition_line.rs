@@ -2,7 +2,6 @@
 
 use crate::view;
 use slotlab_app::Session;
-use slotlab_app::controls::slot_selection;
 use slotlab_app::labs::editor::Editor;
 use slotlab_app::picture::stage::view::packet_routes::PacketRouter;
 use slotlab_client_tools::compose::Files;
