@@ -141,7 +141,7 @@ for (const locale of ['en-US', 'ko-KR']) {
     /** Returns where Undo is in each window. @param {string[]} parts */
     const expectHeader = async (parts) => {
       const places = [];
-      for (const viewport of [{ width: 600, height: 800 }, { width: 844, height: 390 }, { width: 360, height: 640 }, phone]) {
+      for (const viewport of [{ width: 560, height: 800 }, { width: 480, height: 700 }, { width: 844, height: 390 }, { width: 360, height: 640 }, phone]) {
         await page.setViewportSize(viewport);
         const soft = expect.configure({ soft: true });
         await soft.poll(() => status.evaluate(cutParts), `the status at ${viewport.width}`).toEqual([]);
