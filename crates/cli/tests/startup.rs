@@ -220,6 +220,7 @@ fn services_that_may_start_get_no_error() {
         awaited(PORT_7001, "redis-cli ping || redis-cli -p 7001 ping"),
         awaited(PORT_7001, "redis-cli -h a ping"),
         two_networks("10.6.0.0/24, gateway: 10.6.0.254"),
+        service("redis", "restart: '', network_mode: '', extra_hosts: {a: [10.0.0.1, 10.0.0.2]}"),
         service("busybox", "network_mode: 'container:vpn'"),
         service("redis", "extra_hosts: ['a:host-gateway', 'b=[::1]', 'c:::1'], dns: 1.1.1.1"),
         service("redis", "mem_limit: 1g, deploy: {resources: {limits: {memory: 1024M}}}"),

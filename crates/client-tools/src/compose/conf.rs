@@ -44,7 +44,7 @@ pub(super) struct LoadedConfig {
     version: ServerVersion,
     /// Directives that only newer versions support and that have no effect here.
     newer_directives: Vec<(String, FilePlace)>,
-    /// The first of those whose value the simulated version refuses, and why.
+    /// The first of those whose value the image's version refuses, and why.
     pub(super) refused_newer: Option<(&'static str, FilePlace, String)>,
     /// Directives that 7.0.15 supports and that have no effect here.
     unsimulated: Vec<(String, FilePlace)>,
@@ -207,18 +207,19 @@ impl LoadedConfig {
     fn apply(&mut self, name: &str, args: &[String], at: &FilePlace) -> Result<(), ConfigError> {
         let (profile, words) =
             (self.config.profile(), args.iter().map(String::as_str).collect::<Vec<_>>());
-        let mut refusal = None;
-        if let Some(known) = profile.directive(name).filter(|_| profile.has_catalog()) {
-            let Err(reason) = self.config.apply(name, &words) else {
-                self.directives.insert(known.name.to_owned(), at.clone());
-                return Ok(());
-            };
-            refusal = Some((known.name, at.clone(), reason.to_string()));
+        if let Some(known) = profile
+            .directive(name)
+            .filter(|_| profile.has_catalog() && self.config.apply(name, &words).is_ok())
+        {
+            self.directives.insert(known.name.to_owned(), at.clone());
+            return Ok(());
         }
-        newer::check_hidden(name, args)?;
         let translated = newer::translate(self.version, name, args);
         if translated.ignored.iter().any(|(_, what)| what == name) {
-            self.refused_newer = self.refused_newer.take().or(refusal);
+            newer::check_hidden(name, args)?;
+            if let Some((name, reason)) = newer::refusal(self.version, name, &words) {
+                self.refused_newer.get_or_insert((name, at.clone(), reason.to_string()));
+            }
         }
         for (since, what) in translated.ignored {
             let is_hidden = since == ServerVersion::Redis70;

@@ -2,10 +2,10 @@
 //!
 //! The names are those that CONFIG GET returns in Redis 7.0.15, 7.2.11, 7.4.7 and 8.8.0 and in Valkey 9.1.0, including
 //! hidden ones. Any minor version of Redis 8 or Valkey gets the list of its whole family.
-//! Their values are validated by the table of the simulated version.
 
 use crate::compose::image::ServerVersion::{self, Redis8, Redis70, Redis72, Redis74, Valkey};
 use slotlab_common::model::config::ConfigError;
+use slotlab_common::model::{Config, Profile};
 
 /// Deprecated directives that every version silently ignores.
 const DEPRECATED: &str = "list-max-ziplist-entries list-max-ziplist-value lua-replicate-commands";
@@ -63,13 +63,25 @@ const ADDED: [(ServerVersion, &str); 5] = [
     ),
 ];
 
-/// Checks the value of a directive that 7.0.15 hides. Any other directive passes.
+/// Checks the value of a directive that CONFIG GET hides. Any other directive passes.
 pub(super) fn check_hidden(name: &str, args: &[String]) -> Result<(), ConfigError> {
     let min = match name {
         "key-load-delay" | "rdb-key-save-delay" => Some(i32::MIN.into()),
         "loading-process-events-interval-bytes" => Some(1024),
-        "watchdog-period" => Some(0),
-        "lua-enable-deprecated-api" | "use-exit-on-panic" => None,
+        "watchdog-period"
+        | "cluster-ping-interval"
+        | "cluster-message-gossip-perc"
+        | "prefetch-batch-max-size"
+        | "cluster-slot-migration-sync-buffer-drain-timeout"
+        | "min-io-threads-avoid-copy-reply"
+        | "min-string-size-avoid-copy-reply"
+        | "min-string-size-avoid-copy-reply-threaded" => Some(0),
+        "lua-enable-deprecated-api"
+        | "use-exit-on-panic"
+        | "enable-debug-assert"
+        | "io-threads-always-active"
+        | "lazyexpire-nested-arbitrary-keys"
+        | "lua-enable-insecure-api" => None,
         _ => return Ok(()),
     };
     let ([value], max) = (args, i32::MAX.into()) else { return Err(ConfigError::WrongCount) };
@@ -82,6 +94,22 @@ pub(super) fn check_hidden(name: &str, args: &[String]) -> Result<(), ConfigErro
         Some(number) if (min..=max).contains(&number) => Ok(()),
         Some(_) => Err(ConfigError::OutOfRange { min, max }),
     }
+}
+
+/// The directive's name, and why the nearest simulated release refuses its value.
+pub(super) fn refusal(
+    version: ServerVersion,
+    name: &str,
+    args: &[&str],
+) -> Option<(&'static str, ConfigError)> {
+    let profile = match version {
+        Redis72 | Redis74 => Profile::Redis74,
+        Redis8 => Profile::Redis88,
+        Valkey => Profile::Valkey91,
+        Redis70 | ServerVersion::Unknown => return None,
+    };
+    let known = profile.directive(name)?;
+    Some((known.name, Config::default().with_profile(profile).apply(name, args).err()?))
 }
 
 /// Letters of `notify-keyspace-events` that Redis 8 added.

@@ -23,6 +23,7 @@ pub(super) fn check(root: &YamlValue, diagnostics: &mut Diagnostics) {
     for service in section("services").iter().filter(|it| it.value.get("profiles").is_none()) {
         check_service(&service.value, diagnostics);
         check_references(&service.value, section("services"), diagnostics);
+        check_build_secrets(&service.value, section("secrets"), diagnostics);
     }
     for (name, sources) in
         [("configs", "file environment content"), ("secrets", "file environment")]
@@ -79,6 +80,16 @@ fn check_references(service: &YamlValue, services: &[YamlEntry], diagnostics: &m
                 let args = vec![("name", name.to_owned())];
                 diagnostics.report(&value.at, DiagnosticCode::ServiceMissing, args);
             }
+        }
+    }
+}
+
+fn check_build_secrets(service: &YamlValue, secrets: &[YamlEntry], diagnostics: &mut Diagnostics) {
+    for item in find(service, "build.secrets").map_or(&[][..], YamlValue::items) {
+        let name = item.get("source").unwrap_or(item).text();
+        if let Some(name) = name.filter(|name| secrets.iter().all(|it| *it.key != **name)) {
+            let args = vec![("section", "secrets".to_owned()), ("name", name.to_owned())];
+            diagnostics.report(&item.at, DiagnosticCode::DefinitionMissing, args);
         }
     }
 }

@@ -143,7 +143,8 @@ impl ComposeService {
             has_stdin: ["tty", "stdin_open"]
                 .iter()
                 .any(|key| value.get(key).and_then(YamlValue::text) == Some("true")),
-            network_mode: field(value, "network_mode", diagnostics),
+            network_mode: field(value, "network_mode", diagnostics)
+                .filter(|it| !it.value.is_empty()),
             networks: list(value, "networks", diagnostics, networks),
             ports: list(value, "ports", diagnostics, ports::read),
             mounts,
@@ -151,8 +152,8 @@ impl ComposeService {
             environment: list(value, "environment", diagnostics, |v, r| {
                 fields::pairs(v, "environment", r)
             }),
-            links: names(value.get("links"), diagnostics),
-            extra_hosts: names(value.get("extra_hosts"), diagnostics),
+            links: names(value.get("links")),
+            extra_hosts: names(value.get("extra_hosts")),
             depends_on: dependencies(value, diagnostics),
             restart: restart.map(|text| policy(&text, diagnostics)).unwrap_or_default(),
             restart_at,
@@ -221,7 +222,8 @@ fn networks(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Attachment>
         .iter()
         .map(|entry| Attachment {
             network: LocatedText { value: entry.key.to_string(), at: entry.at.clone() },
-            address: field(&entry.value, "ipv4_address", diagnostics),
+            address: field(&entry.value, "ipv4_address", diagnostics)
+                .filter(|it| !it.value.is_empty()),
             aliases: list(&entry.value, "aliases", diagnostics, |v, r| texts(v, "aliases", r))
                 .into_iter()
                 .map(|text| text.value)
@@ -230,11 +232,12 @@ fn networks(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Attachment>
         .collect()
 }
 
-/// Parses the pairs of `links:` or `extra_hosts:`: `a:b`, `a=b`, `a` for both parts, or a mapping.
-fn names(value: Option<&YamlValue>, diagnostics: &mut Diagnostics) -> Vec<(String, String)> {
+/// Parses the pairs of `links:` or `extra_hosts:`: `a:b`, `a=b`, `a` for both parts, or a mapping. The schema reports
+/// wrong types.
+fn names(value: Option<&YamlValue>) -> Vec<(String, String)> {
     let pairs = value
         .filter(|value| value.text().is_none())
-        .map(|value| fields::pairs(value, "links", diagnostics));
+        .map(|value| fields::pairs(value, "links", &mut Diagnostics::default()));
     let split = |(name, value): (String, Option<String>)| match (value, name.split_once(':')) {
         (Some(value), _) => (name, value),
         (None, Some((name, value))) => (name.to_owned(), value.to_owned()),
@@ -343,7 +346,7 @@ fn deploy_policy(service: &YamlValue, diagnostics: &mut Diagnostics) -> Option<L
 fn policy(text: &LocatedText, diagnostics: &mut Diagnostics) -> Restart {
     let (policy, count) = text.value.split_once(':').unwrap_or((&text.value, "0"));
     match (policy, count.parse()) {
-        ("no" | "false", Ok(0)) => Restart::No,
+        ("" | "no" | "false", Ok(0)) => Restart::No,
         ("always", Ok(0)) => Restart::Always,
         ("unless-stopped", Ok(0)) => Restart::UnlessStopped,
         ("on-failure", Ok(max_retries)) => Restart::OnFailure(max_retries),

@@ -18,6 +18,8 @@ pub(super) enum ValueType {
     Name,
     /// One of these words, which are separated by spaces.
     OneOf(&'static str),
+    /// `name=value`.
+    Assignment,
     Bool,
     Integer,
     /// An integer that is not negative.
@@ -58,6 +60,7 @@ impl ValueType {
             Self::Text => is_text,
             Self::Name => is_text && !text.is_empty(),
             Self::OneOf(words) => words.split(' ').any(|it| it == text),
+            Self::Assignment => text.contains('='),
             Self::Bool => {
                 "true false yes no y n on off".split(' ').any(|it| it.eq_ignore_ascii_case(text))
             }
@@ -91,6 +94,7 @@ impl ValueType {
             Self::Null | Self::List | Self::Set | Self::Map | Self::Scalar => return None,
             Self::Text | Self::Name => return None,
             Self::OneOf(words) => words.split(' ').next()?,
+            Self::Assignment => "name=value",
             Self::Bool => "true",
             Self::Integer | Self::Count => "3",
             Self::Number => "0.5",
