@@ -442,7 +442,6 @@ impl Backend {
 
     /// The transcript as others may get it. If the redaction changes the run, its commands are played again, because
     /// their output may quote what was taken out.
-    #[inline(never)]
     fn shared_transcript(&self) -> Option<String> {
         let (session, lang) = (&self.session, self.session.page.lang);
         let shared = session.recording()?;

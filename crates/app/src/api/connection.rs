@@ -220,7 +220,6 @@ impl ArticleConnection {
         }
     }
 
-    #[inline(never)]
     fn open_article(&mut self, id: u64, request: ArticleRequest, session: &mut Session) {
         match request.open(id, session) {
             Ok((blocks, reply)) => {
@@ -231,7 +230,6 @@ impl ArticleConnection {
         }
     }
 
-    #[inline(never)]
     fn start_block(&mut self, id: u64, request: &RunBlockRequest, session: &mut Session) {
         let blocks = self.blocks.as_mut().ok_or_else(|| "send `article` first".to_owned());
         match blocks.and_then(|it| it.start(session, request.index, request.text.as_deref())) {

@@ -42,7 +42,6 @@ pub enum BlockKind {
 }
 
 /// Parses a block and appends it to `blocks`. `offset` is the index of its first line in the article.
-#[inline(never)]
 pub fn push_block(blocks: &mut Vec<Block>, text: &str, offset: usize) -> Result<(), ReadError> {
     if blocks.len() == MAX_BLOCKS {
         return Err(ReadError::over_limit(offset, "article", MAX_BLOCKS, "live blocks"));

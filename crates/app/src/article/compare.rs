@@ -79,7 +79,6 @@ impl Comparison {
 
 /// Compares the article's lines, `shown`, with the `printed` output of `source`. `known_edits` has the verdicts for lines
 /// that were checked elsewhere, by their index.
-#[inline(never)]
 pub(crate) fn compare(
     source: &CommandInfo,
     shown: &[String],

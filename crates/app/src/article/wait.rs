@@ -161,7 +161,6 @@ impl PendingWait {
     }
 
     /// Sets [`Command::timing`] for the commands of a block.
-    #[inline(never)]
     pub(super) fn schedule(&mut self, commands: &mut [Command]) {
         // The commands that the last stated wait has applied to.
         let mut timed: Vec<String> = Vec::new();

@@ -126,7 +126,6 @@ impl ClassroomHandler<'_> {
     }
 
     /// Adds files for which `are_classes` holds. A file never replaces a saved class.
-    #[inline(never)]
     pub(crate) fn import_classes(&mut self, uploads: &[Upload]) {
         let exercises: Vec<Upload> =
             uploads.iter().filter(|it| class_text(it).is_none()).cloned().collect();

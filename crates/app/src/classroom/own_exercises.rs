@@ -50,7 +50,6 @@ impl ClassroomHandler<'_> {
     }
 
     /// The copy gets its own title and digest, so that editing it never regrades the original.
-    #[inline(never)]
     fn copy_exercise(&mut self) {
         // An excerpt of the course has the text of its whole lesson.
         let Some(original) =

@@ -8,7 +8,6 @@ use slotlab_ui_protocol::effect::Effect;
 use slotlab_ui_protocol::messages::roster::RosterMessage;
 
 impl ClassroomHandler<'_> {
-    #[inline(never)]
     pub(super) fn on_roster(&mut self, msg: RosterMessage) {
         match msg {
             RosterMessage::Files(sheets) => self.load_roster(&sheets),

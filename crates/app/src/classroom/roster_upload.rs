@@ -176,7 +176,6 @@ pub enum FeedbackTarget<'a> {
 ///
 /// # Errors
 /// A message for the teacher if there is no usable roster, or if a score, the column or the scale is not known.
-#[inline(never)]
 pub fn upload_csv(
     lang: Lang,
     grader: &Grader,

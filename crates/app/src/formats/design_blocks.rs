@@ -103,7 +103,6 @@ fn set_field(
     Ok(())
 }
 
-#[inline(never)]
 pub(crate) fn failures(line: usize, lines: &[(usize, &str)]) -> Result<FailureSpec, LessonError> {
     let mut spec = FailureSpec::default();
     for &(line, text) in lines {

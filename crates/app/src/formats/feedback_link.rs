@@ -91,7 +91,6 @@ impl ExerciseResult {
 
 impl StudentFeedback {
     /// The link from the `#` on. The largest hand-ins are left out until it fits.
-    #[inline(never)]
     pub(crate) fn into_link(mut self) -> String {
         loop {
             let json = serde_json::to_string(&self).unwrap_or_default();

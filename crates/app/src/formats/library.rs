@@ -110,7 +110,6 @@ pub(crate) fn course_files(bundle: &str) -> Vec<(String, String)> {
 }
 
 /// The lesson with only these parts, in this order. It gets a file of its own, which has the digest of that edition.
-#[inline(never)]
 fn edition(lesson: &Lesson, index: usize, names: &[&str]) -> Option<Lesson> {
     let lines: Vec<&str> = lesson.text.lines().collect();
     let start = |part: usize| lesson.parts.get(part).map_or(lines.len(), |it| it.line - 1);

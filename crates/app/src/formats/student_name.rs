@@ -6,7 +6,6 @@
 const BASE_LETTERS: &str = include_str!("base_letters.txt");
 
 /// A name in lower case, with single spaces, without accents and with Hangul as jamo. NFC and NFD give the same.
-#[inline(never)]
 pub(crate) fn canonical_name(name: &str) -> String {
     let (marks, letters) = BASE_LETTERS.split_once('\n').unwrap_or_default();
     let mut canonical = String::new();

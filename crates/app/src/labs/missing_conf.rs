@@ -113,7 +113,6 @@ impl Editor {
 
     /// Generates the missing files, each with its own port. Returns `None` unless a server in cluster mode has a file
     /// to copy and each missing file belongs to one server.
-    #[inline(never)]
     pub(crate) fn missing_conf_copies(&self) -> Option<ConfCopies> {
         let (project, paths) = (self.parsed(), paths(self.parsed()));
         let spec = project.spec.as_ref()?;

@@ -59,7 +59,6 @@ impl Lessons {
 }
 
 impl<'a> LessonState<'a> {
-    #[inline(never)]
     pub(crate) fn questions(self) -> Vec<QuestionState<'a>> {
         let Some(at) = self.lessons.active.as_ref().filter(|at| !at.expected.is_empty()) else {
             return Vec::new();

@@ -55,7 +55,6 @@ impl StudentAttempt {
 
 impl LessonState<'_> {
     /// Checks the drafts of the open part, without changing anything.
-    #[inline(never)]
     pub(crate) fn check_drafts(self) -> Option<CheckedDrafts> {
         let at = self.lessons.active.as_ref().filter(|at| at.phase == PartPhase::Working)?;
         let (mut answers, mut unreadable) = (Vec::new(), Vec::new());

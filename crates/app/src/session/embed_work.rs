@@ -194,7 +194,6 @@ impl Session {
         }
     }
 
-    #[inline(never)]
     fn saved_frame(&mut self) -> Option<EmbedWork> {
         self.update_lab_store();
         // If a "What if" copy is open, a reload opens the lab that it was copied from.

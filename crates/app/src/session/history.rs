@@ -277,7 +277,6 @@ pub(super) fn on_return(session: &mut Session, lab: LabId, pairs: &[(String, Str
 
 impl Session {
     /// Undoes the last change, whether of the page or of the lab.
-    #[inline(never)]
     pub(crate) fn undo_step(&mut self) {
         let Some(step) = self.undo.history.page_steps.last(self.undo_depth()).cloned() else {
             return undo_action(self);

@@ -182,7 +182,6 @@ impl Request {
 }
 
 /// Starts a change, or queues it behind those that have not finished.
-#[inline(never)]
 fn request(session: &mut Session, request: Request) {
     sync(session);
     show_panel(session);
@@ -193,7 +192,6 @@ fn request(session: &mut Session, request: Request) {
     }
 }
 
-#[inline(never)]
 fn start_next(session: &mut Session) {
     let panel = &session.controls.nodes;
     let (Some(run), Some(&request)) = (&session.run, panel.queue.front()) else { return };

@@ -40,7 +40,6 @@ impl Session {
     }
 
     /// The hosts of the open lab, if it is a pasted cluster and the text is a table of its pods.
-    #[inline(never)]
     pub(super) fn hosts_from_pods(&self, text: &str) -> Option<Vec<compose::hosts::DeclaredHost>> {
         let run = self
             .run

@@ -103,7 +103,6 @@ pub(super) fn sync(session: &mut Session) {
 }
 
 /// Prepares a write on the master that was just cut off. False if there is none, or no write is allowed.
-#[inline(never)]
 pub(super) fn sync_cut_off(session: &mut Session) -> bool {
     if !pin_cut_off_key(session) {
         return false;

@@ -346,7 +346,6 @@ impl Session {
     }
 
     /// The session of a figure with these options, once it is ready for its first press.
-    #[inline(never)]
     pub(crate) fn for_figure(
         &self,
         options: &[(&str, String)],

@@ -40,7 +40,6 @@ pub(super) fn content<'a>(
     embedding.content.get_or_init(|| find_content(session, embedding, link))
 }
 
-#[inline(never)]
 fn find_content(session: &Session, embedding: &Embedding, link: &str) -> FigureContent {
     let view = Some(session.stage_kind()).filter(|it| *it != StageKind::Ring);
     let mut common_options: Options =

@@ -81,7 +81,6 @@ fn version(tag: &str) -> Option<&str> {
 }
 
 /// Whether two servers, each with its image and simulated version, read each other's snapshots as the real ones do.
-#[inline(never)]
 pub fn is_compatibility_simulated(one: (&str, Profile), other: (&str, Profile)) -> bool {
     let can_read = |reader: &str, writer: &str| {
         let (reader_rdb, writer_rdb) = (rdb_version(reader)?, rdb_version(writer)?);

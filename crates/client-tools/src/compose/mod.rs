@@ -184,7 +184,6 @@ fn project(
 }
 
 /// Each service's settings as JSON, without those whose change does not make Compose recreate a container.
-#[inline(never)]
 pub fn service_definitions(caller: &Caller, files: &Files) -> BTreeMap<String, String> {
     const IGNORED: [&str; 5] = ["build", "depends_on", "profiles", "pull_policy", "scale"];
     let diagnostics = &mut Diagnostics::default();

@@ -6,7 +6,6 @@ use super::{Caller, Files, lab, project, read};
 
 /// Each service whose configuration file is in a folder that is mounted for writing, and that file. A file that is
 /// mounted by itself cannot be replaced.
-#[inline(never)]
 pub fn writable_configs(files: &Files) -> Option<Vec<(String, String)>> {
     let (caller, diagnostics, reading) =
         (&Caller::default(), &mut Diagnostics::default(), read(files));

@@ -25,13 +25,11 @@ use std::collections::{BTreeMap, BTreeSet};
 const MAX_DETAIL_BYTES: usize = 200;
 
 /// The gaps of the listing that a spec was made from; empty if it was not pasted.
-#[inline(never)]
 pub fn gaps(spec: &Spec) -> Vec<PasteNote> {
     stored_gaps::notes(spec, &stored_gaps::withholds_verdict)
 }
 
 /// The numbers of the pasted lines that were not understood, if there are any.
-#[inline(never)]
 pub fn skipped_lines(spec: &Spec) -> Option<String> {
     stored_gaps::detail(spec, Gap::Skipped)
 }

@@ -51,7 +51,6 @@ pub fn project(pasted: &ParsedPaste, lang: Lang) -> PastedProject {
 
 impl Listing {
     /// Makes a project of the cluster, with its hosts and version; its comments are in this language.
-    #[inline(never)]
     pub fn project(&self, lang: Lang) -> PastedProject {
         let mut notes = Vec::new();
         let (pasted, moved) = &addresses::completed(self);

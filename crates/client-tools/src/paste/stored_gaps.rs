@@ -63,13 +63,11 @@ pub(super) fn withholds_verdict(gap: Gap) -> bool {
     gap != Gap::Skipped && !OUTAGE_ASSUMPTIONS.contains(&gap) && !VERDICT_ASSUMPTIONS.contains(&gap)
 }
 
-#[inline(never)]
 pub(super) fn notes(spec: &Spec, is_wanted: &dyn Fn(Gap) -> bool) -> Vec<PasteNote> {
     let gaps = read(spec).into_iter().filter(|(gap, _)| is_wanted(*gap));
     gaps.map(|(gap, detail)| gap_note(gap, detail)).collect()
 }
 
-#[inline(never)]
 pub(super) fn detail(spec: &Spec, wanted: Gap) -> Option<String> {
     read(spec).into_iter().find(|(gap, _)| *gap == wanted).map(|(_, detail)| detail)
 }

@@ -82,7 +82,6 @@ impl ApplicationProcess {
     }
 
     /// Like `new`, for a [`Writer`].
-    #[inline(never)]
     pub fn of_writer(writer: Writer, number: u32, seeds: &[SocketAddrV4]) -> Self {
         let spec = ApplicationSpec {
             client: ClientChoice::BuiltIn { timeout: built_in::WRITER_TIMEOUT },

@@ -34,7 +34,6 @@ pub(super) fn restarts_after_crash(spec: &Spec, ix: ContainerIx) -> bool {
 }
 
 /// Fails if the pasted text is ambiguous about a setting of the server, and the user has not given a value.
-#[inline(never)]
 pub(super) fn check_pasted_settings(spec: &Spec, ix: ContainerIx) -> Result<(), Error> {
     let names = spec.container(ix).map(ListedServer::of).unwrap_or_default().ambiguous;
     if names.is_empty() {

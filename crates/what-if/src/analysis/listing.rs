@@ -27,7 +27,6 @@ pub(crate) fn address(spec: &Spec, ix: ContainerIx) -> Option<(String, u16)> {
 }
 
 /// One sentence for each difference between a settled, undisturbed world and its listing.
-#[inline(never)]
 pub(crate) fn differences(world: &World, lang: Lang) -> Vec<String> {
     let spec = world.spec();
     let gaps = paste::gaps(spec);

@@ -8,7 +8,6 @@ use slotlab_common::model::config::AclUser;
 /// other users that may write, and the replication user. An empty entry needs no AUTH.
 ///
 /// A user whose password is known only as a hash is left out.
-#[inline(never)]
 pub(super) fn logins(config: &Config) -> Vec<Vec<String>> {
     let (users, known_passwords) = (config.users(), passwords(config));
     let replication_user = config.get("masteruser").unwrap_or_default();

@@ -173,7 +173,6 @@ impl Script {
         end.unwrap_or(Err(ScriptError::NeverEnds { line }))
     }
 
-    #[inline(never)]
     fn run_while(&self, world: &mut World, should_continue: fn(&World) -> bool) {
         let deadline = world.now() + MAX_DURATION;
         for action in self.actions() {

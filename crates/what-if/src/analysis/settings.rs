@@ -97,7 +97,6 @@ impl Cluster {
     }
 
     /// [`Cluster::assume_all`], whose error comes with the index of its setting.
-    #[inline(never)]
     pub fn assume_indexed(&mut self, settings: &[(String, String)]) -> Result<(), (usize, Error)> {
         let (mut indices, mut lines) = (Vec::new(), Vec::new());
         for (index, (name, value)) in settings.iter().enumerate() {

@@ -81,7 +81,6 @@ impl DesignSpec {
     }
 
     /// Checks that the editor could have made a world's cluster. A replayed solution may have changed any directive.
-    #[inline(never)]
     pub fn check_world(&self, world: &World) -> Result<(), DesignError> {
         let design = Design::of(world).ok_or(DesignError::UnsupportedCluster)?;
         self.check(&design)?;

@@ -150,7 +150,6 @@ impl Secrets {
     }
 
     /// Adds the passwords of a script or a project's file.
-    #[inline(never)]
     pub(super) fn find_in(&mut self, text: &str) {
         for candidate in
             candidates(text, &|it| self.is_source(it)).iter().filter(|it| it.is_certain)

@@ -251,7 +251,6 @@ impl BlockRunner {
     }
 
     /// [`BlockRunner::poll`] for request `id`.
-    #[inline(never)]
     pub(super) fn poll_request(&mut self, id: u64, session: &mut Session) -> Option<RunBlockReply> {
         let results = self.poll(session)?;
         let commands = self.commands.drain(..).zip(results).map(

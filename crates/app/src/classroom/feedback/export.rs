@@ -42,7 +42,6 @@ pub(crate) fn wrong_answer_row(
 }
 
 /// Every wrong answer in the assignment with this index, or in all exercises, the most common first.
-#[inline(never)]
 pub fn wrong_answers_csv(lang: Lang, grader: &Grader, assignment: Option<usize>) -> String {
     let head = [
         "feedback-column-count",
@@ -123,7 +122,6 @@ pub(crate) fn result_sentence(
 ///
 /// # Errors
 /// Returns a message for the teacher if a score is not known.
-#[inline(never)]
 pub fn feedback_csv(
     lang: Lang,
     grader: &Grader,

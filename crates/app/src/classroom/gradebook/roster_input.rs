@@ -31,7 +31,6 @@ pub(crate) enum RosterFile {
 impl Grader {
     /// Replaces the roster by the file or sheet with the most known headers, and forgets the choices for the old one.
     /// False if none has a student; `view::gradebook::roster_errors` then says why.
-    #[inline(never)]
     pub fn load_roster(&mut self, sheets: &[Upload]) -> bool {
         let rank = |it: &&Upload| it.text.as_deref().ok().map(ClassRoster::known_headers);
         let options = RosterOptions { date: self.book.roster_options.date, ..Default::default() };

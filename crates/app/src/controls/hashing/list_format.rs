@@ -6,7 +6,6 @@ use slotlab_client_tools::key_set::{is_redis_cli_text, key_in, list_lines};
 const SAMPLE_LINES: usize = 200;
 
 /// The message ID of the warning for a text that looks like `--cluster call` output, JSON or CSV.
-#[inline(never)]
 pub(crate) fn format_warning(text: &str) -> Option<&'static str> {
     let lines = list_lines(text).map(|(.., line)| line).take(SAMPLE_LINES);
     let lines: Vec<&str> = lines.filter(|it| !is_redis_cli_text(it, None)).collect();

@@ -47,7 +47,6 @@ pub(crate) fn class_text(upload: &Upload) -> Option<&str> {
 
 /// Whether the uploads are class files, optionally with exercise files. A class file that is uploaded with hand-ins or
 /// a project does not count.
-#[inline(never)]
 pub(crate) fn are_classes(uploads: &[Upload]) -> bool {
     let is_exercise = |text: &str| matches!(Handout::read(text), Some(Handout::File(_)));
     uploads.iter().all(|it| it.text.as_deref().is_ok_and(|it| is_class_file(it) || is_exercise(it)))

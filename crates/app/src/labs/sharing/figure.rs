@@ -97,7 +97,6 @@ pub(crate) fn sends_commands(buttons: &[FigureButton]) -> bool {
 /// Parses `Label: script | Label: script`. The error is a sentence for the author.
 ///
 /// `embed/parts/figure-element.js` finds the labels by the same rule.
-#[inline(never)]
 pub(crate) fn parse_buttons(option: &str, lang: Lang) -> Result<Vec<FigureButton>, String> {
     let option = option.trim().trim_matches('|');
     let mut labelled_scripts: Vec<(&str, String)> = Vec::new();

@@ -50,7 +50,6 @@ pub(crate) fn update(session: &mut Session, message: ChallengesMessage) {
     }
 }
 
-#[inline(never)]
 pub(crate) fn open_link(session: &mut Session, text: &str) {
     let received = Received::new(SavedLink { text: text.into(), ..SavedLink::default() });
     session.effects.push(received.save());

@@ -320,7 +320,6 @@ fn saved_lab(session: &Session) -> Option<LabId> {
 
 /// Requests the sample keys when the lab of the course's design opens without any actions, because project files hold
 /// no data.
-#[inline(never)]
 pub(crate) fn prepare_saved(session: &mut Session, lab: LabId) {
     if saved_lab(session) != Some(lab) {
         return;

@@ -14,7 +14,6 @@ pub(crate) fn is_open(session: &Session, attempt: &StudentAttempt, part: usize) 
 }
 
 /// Checks the drafts of a part. Unless it is open, its work is replayed in a hidden session.
-#[inline(never)]
 pub(crate) fn check_part(
     session: &Session,
     (lesson, attempt): (&Lesson, &StudentAttempt),
@@ -49,7 +48,6 @@ fn checked_attempt(
 }
 
 /// Checks what was entered in the open exercise. A selected prediction is recorded too.
-#[inline(never)]
 pub(super) fn check_open_exercise(session: &mut Session) {
     let Some(at) = &session.lessons.active else { return };
     if let (part, PartPhase::Predicting { guess: Some(choice) }) = (at.part, at.phase) {
@@ -72,7 +70,6 @@ pub(super) fn check_open_exercise(session: &mut Session) {
 }
 
 /// Checks what was entered in the exercises of the assignment that are not open.
-#[inline(never)]
 pub(super) fn check_other_exercises(session: &mut Session) {
     let Some(assignment) = &mut session.lessons.assignment else { return };
     assignment.has_attempts = false;

@@ -54,7 +54,6 @@ pub(crate) fn update(session: &mut Session, msg: FeedbackMessage) {
     }
 }
 
-#[inline(never)]
 pub(crate) fn open_link(session: &mut Session, text: &str) {
     let parsed = StudentFeedback::read(text);
     let error = parsed.as_ref().err().copied();
@@ -116,7 +115,6 @@ fn watch(session: &mut Session, exercise: usize, part: usize, stops: bool) {
 }
 
 /// Plays a run of the teacher's detailed table beside its task.
-#[inline(never)]
 pub(crate) fn watch_details(session: &mut Session, link: &str) {
     session.watch_hand_in(link);
     let (grader, state) = (&session.classroom.grader, &mut session.classroom.feedback);

@@ -194,7 +194,6 @@ pub(crate) fn next(session: &mut Session) {
     }
 }
 
-#[inline(never)]
 pub(crate) fn back(session: &mut Session) {
     let Some(presentation) = &session.lessons.presentation else { return };
     if presentation.is_at_step() && step::back(session) {

@@ -11,7 +11,6 @@ const REPLAY_EVENTS: u64 = 100_000;
 
 /// Records a read command as an undo step if the task has rules or known mistakes. A read changes nothing, but its
 /// reply can break a rule.
-#[inline(never)]
 pub(crate) fn record_read(session: &mut Session, mark: RunMark, transition: Transition) {
     let can_fail = session.lesson_state().part().is_some_and(|part| {
         !part.mistakes.is_empty()
@@ -26,7 +25,6 @@ pub(crate) fn record_read(session: &mut Session, mark: RunMark, transition: Tran
 }
 
 /// Undoes the last actions until the mistake is gone. If none of them caused it, the part starts again.
-#[inline(never)]
 pub(crate) fn undo_mistake(session: &mut Session) {
     // Design edits are recorded in the page's undo history, not the lab's.
     if session.lessons.active.iter().any(|at| at.design.is_some()) {

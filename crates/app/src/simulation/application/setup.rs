@@ -10,7 +10,6 @@ use slotlab_what_if::analysis::credentials;
 const SEEDS: usize = 3;
 
 /// The application with another client and the same workload.
-#[inline(never)]
 pub(crate) fn with_client(
     run: &Run,
     mut spec: ApplicationSpec,

@@ -26,7 +26,6 @@ pub(crate) struct Tip {
 
 impl Tip {
     /// `None` unless the reply to the last typed line is surprising.
-    #[inline(never)]
     fn of_last_line(run: &Run, (typed, line): (&Entry, &str), has_ended: bool) -> Option<Tip> {
         let log = run.log();
         let entries = until(run.index().terminals(), log.len()).iter().rev().map(|it| &log[*it]);

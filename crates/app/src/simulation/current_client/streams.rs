@@ -46,7 +46,6 @@ pub(crate) fn of_traffic(world: &World) -> Vec<Stream> {
 }
 
 /// Each stream has the result of its node's latest attempt. A node that has left the map keeps its stream for a second.
-#[inline(never)]
 pub(super) fn of_application(world: &World, client: &ClientState) -> Vec<Stream> {
     let (now, mut samples) = (world.now(), Vec::<Sample>::new());
     let calls = world.history().operations().rev().take(MAX_OPERATIONS);

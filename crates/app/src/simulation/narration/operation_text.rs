@@ -7,7 +7,6 @@ use crate::simulation::run::operations::{Kind, Operation, Phase};
 use slotlab_common::i18n::{Lang, text};
 
 /// The title and the text of a chapter.
-#[inline(never)]
 pub(crate) fn chapter(lang: Lang, run: &Run, operation: &Operation, phase: Phase) -> [String; 2] {
     let (mut other, count, is_atomic) = match &operation.kind {
         Kind::Join(join) => (operation.node, join.known_by, false),

@@ -83,7 +83,6 @@ impl Requests {
         }
     }
 
-    #[inline(never)]
     fn play(&mut self, run: &Run) {
         let route: Vec<_> = self.hops(run).iter().map(|it| (it.kind, it.node)).collect();
         let is_replay = run.timeline().applied_actions().len() < run.timeline().actions().len();

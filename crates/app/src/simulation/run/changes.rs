@@ -68,7 +68,6 @@ impl Run {
     }
 
     /// The changes, the most surprising first.
-    #[inline(never)]
     pub(crate) fn changes_since(&self, before: &Baseline) -> Vec<Change> {
         let (history, now) = (self.world().history(), Baseline::of(self.world()));
         let first = before.first_operation;

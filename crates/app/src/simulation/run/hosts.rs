@@ -112,7 +112,6 @@ impl Run {
     }
 
     /// The `hosts` for `lab.json` according to a table of pods; `None` if the table has no pod of this pasted cluster.
-    #[inline(never)]
     pub(crate) fn regrouped_by_pods(&self, table: &Listing) -> Option<Vec<DeclaredHost>> {
         let (spec, mut hosts, mut is_placed) =
             (self.initial_spec(), self.hosts_with_removed(), false);

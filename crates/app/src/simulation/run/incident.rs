@@ -143,7 +143,6 @@ impl Incident {
     }
 
     /// `None` if no application was running at the fault.
-    #[inline(never)]
     pub(crate) fn impact(self, run: &Run) -> Option<ApplicationImpact> {
         self.application(run)?;
         let (world, now) = (run.world(), run.world().now());

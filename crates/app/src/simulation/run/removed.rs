@@ -76,7 +76,6 @@ impl Run {
         }
     }
 
-    #[inline(never)]
     fn update_removed(&mut self) {
         let log_state = (self.timeline.current_branch(), self.log().len());
         if self.removed.found_at.replace(log_state) != Some(log_state) {

@@ -27,7 +27,6 @@ pub(crate) fn has_layout(pairs: &[(String, String)]) -> bool {
 }
 
 /// Packs a text as the value of `create`. `None` if it is not the output of `--cluster create`.
-#[inline(never)]
 pub(crate) fn packed_output(text: &str) -> Option<String> {
     let steps = CreateSteps::pasted(text).ok()?;
     (!steps.transcript.plan.nodes.is_empty()).then(|| pack(text))

@@ -61,7 +61,6 @@ impl ClusterClient {
         self.set_link_timer(id, timeout.map(|it| (it, Timer::Abort(id, Failure::ConnectTimeout))));
     }
 
-    #[inline(never)]
     pub(super) fn redial(&mut self, id: LinkId) {
         self.dial(id);
         let Some(link) = self.links.get_mut(&id) else { return };
@@ -235,7 +234,6 @@ impl ClusterClient {
         }
     }
 
-    #[inline(never)]
     fn reconnect(&mut self, id: LinkId, policy: Reconnect, failure: &Failure) {
         let Some(link) = self.links.get_mut(&id) else { return };
         if link.failures_since_ready == 1 {

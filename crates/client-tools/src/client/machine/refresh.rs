@@ -88,7 +88,6 @@ impl ClusterClient {
         self.refresh.failed_node = node;
     }
 
-    #[inline(never)]
     pub(super) fn on_periodic_reload(&mut self) {
         self.schedule_periodic_reload();
         self.start_load(None);
@@ -116,7 +115,6 @@ impl ClusterClient {
         self.start_load(first);
     }
 
-    #[inline(never)]
     fn start_load(&mut self, first: Option<NodeAddress>) {
         if self.refresh.running.is_none() {
             let mut seen = BTreeSet::new();
@@ -194,7 +192,6 @@ impl ClusterClient {
         self.advance_load();
     }
 
-    #[inline(never)]
     pub(super) fn on_source_reply(&mut self, id: LinkId, reply: &Reply) {
         let Some(link) = self.links.get(&id) else { return };
         let node = link.address.clone();

@@ -7,7 +7,6 @@ use crate::client::presets::{Library, Preset};
 use slotlab_common::i18n::{Lang, text, word};
 
 /// A short label that says what an option controls.
-#[inline(never)]
 pub fn option_help(lang: Lang, option: &ClientOption) -> String {
     let id = match option.kind {
         OptionKind::CommandTimeout => "client-help-command-timeout",
@@ -59,7 +58,6 @@ pub fn describe(lang: Lang, preset: &Preset) -> String {
 }
 
 /// Says that the client is a model, and what was compared with the real library.
-#[inline(never)]
 pub fn evidence(lang: Lang, config: &ClientConfig) -> String {
     let preset = config.preset();
     let Some(version) = preset.measured_version else { return word(lang, "client-evidence-none") };

@@ -33,7 +33,6 @@ pub struct Snippet {
 /// The snippets for a configuration; none if it is no real library. The first has every option.
 ///
 /// Each seed is `host:port`. Without seeds, the snippets connect to `127.0.0.1:6379`.
-#[inline(never)]
 pub fn snippets(config: &ClientConfig, seeds: &[String]) -> Vec<Snippet> {
     let (library, seeds) = (config.preset().library, &SeedAddress::parse_all(seeds));
     let snippet = |title, code| Snippet { title, code, was_run: was_run(library) };

@@ -9,7 +9,6 @@ use slotlab_common::i18n::{Lang, text, word};
 use slotlab_common::model::action::Action;
 
 /// Every note about the version and the options.
-#[inline(never)]
 pub fn notes(lang: Lang, config: &ClientConfig) -> Vec<String> {
     let mut notes = Vec::from_iter(version_note(lang, config));
     for (option, value) in config.changed() {

@@ -19,7 +19,6 @@ use std::collections::BTreeMap;
 /// The dummy contents of a server's data files during a dry run of its startup script.
 const PLACEHOLDER: &str = "data\n";
 
-#[inline(never)]
 pub(super) fn record(
     planned: &[PlannedContainer],
     project: &Project,

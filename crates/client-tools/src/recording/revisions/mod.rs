@@ -31,7 +31,6 @@ static REVISIONS: &[(&str, u32, &str)] = &[
 const MAX_NAME_CHARS: usize = 40;
 
 /// The name and revision of the built-in lab with exactly this spec.
-#[inline(never)] // Keeps the table out of the page's first download.
 pub(super) fn identify(spec: &Spec) -> Option<(&'static str, u32)> {
     let is_same = |json: &str| from_json::<Spec>(json).is_ok_and(|frozen| frozen == *spec);
     REVISIONS.iter().find(|(_, _, json)| is_same(json)).map(|(name, number, _)| (*name, *number))

@@ -21,7 +21,6 @@ pub(crate) struct SwitchedLab {
 
 impl SwitchedLab {
     /// None unless these are the files of a built-in lab, switched to the version that `spec` runs.
-    #[inline(never)]
     pub(crate) fn identify(spec: &Spec, files: &Files) -> Option<SwitchedLab> {
         let profile = *spec.profiles().first()?;
         REVISIONS.iter().rev().find_map(|&(name, revision, json)| {

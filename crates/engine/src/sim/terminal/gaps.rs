@@ -59,7 +59,6 @@ impl World {
     }
 
     /// Stops the procedure if restarting a container with its current mounted files is not simulated.
-    #[inline(never)]
     pub(super) fn check_reload(&mut self, ix: ContainerIx, project: &LoadedProject) {
         let reason = self.inner_programs(ix).into_iter().chain([ix]).find_map(|ix| {
             let old = self.server(ix).filter(|_| self.is_up(ix) || self.has_stored_files(ix))?;
@@ -73,7 +72,6 @@ impl World {
         }
     }
 
-    #[inline(never)]
     pub(super) fn servers_before_deployment(&self) -> PreviousServers {
         let removed = self
             .container_ixs()
@@ -88,7 +86,6 @@ impl World {
 
     /// Stops the procedure if the containers in `created`, which are about to start, mix releases or reuse files in a
     /// way that is not simulated.
-    #[inline(never)]
     pub(super) fn check_deployment(&mut self, before: &PreviousServers, created: &[ContainerIx]) {
         let programs: Vec<ContainerIx> = created
             .iter()

@@ -59,7 +59,6 @@ impl<'a> ScriptView<'a> {
     }
 
     /// The host's files that it has written or removed, by absolute path, without the servers' `nodes.conf`.
-    #[inline(never)]
     pub fn edits(self) -> Vec<(String, Option<Arc<str>>)> {
         let Some((session, data)) = self.world.host_files() else { return Vec::new() };
         let (old, new) = (&self.world.terminal.copied, session.files());
@@ -74,7 +73,6 @@ impl<'a> ScriptView<'a> {
 
     /// Each of these servers as it would start from the current files, or a description of what is not simulated in
     /// them.
-    #[inline(never)]
     pub fn next_starts(
         self,
         servers: &[ContainerIx],
@@ -95,7 +93,6 @@ impl<'a> ScriptView<'a> {
     }
 
     /// A running server whose service definition in the files has changed since its container was created.
-    #[inline(never)]
     pub fn outdated_server(self) -> Option<ContainerIx> {
         let (world, (session, data)) = (self.world, self.world.host_files()?);
         let mut last: Option<(&Arc<ProjectSource>, Arc<ProjectSource>)> = None;

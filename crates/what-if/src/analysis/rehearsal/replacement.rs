@@ -20,7 +20,6 @@ const WAIT: &str = "sleep 30";
 
 /// The hint to append to the error for a program that is not simulated. The suggested line comes last, indented on a
 /// line of its own.
-#[inline(never)]
 pub(super) fn hint(
     lang: Lang,
     cluster: &Cluster,

@@ -32,7 +32,6 @@ pub struct ConfigureResult {
 ///
 /// # Errors
 /// The index of the first invalid directive, and the reason.
-#[inline(never)]
 pub fn configure(
     spec: &mut Spec,
     lines: &[(String, String)],

@@ -36,7 +36,6 @@ pub(super) fn nodes(lang: Lang, members: &Members) -> Vec<FaultTarget> {
 }
 
 /// A button for each host that has power. Empty if no host has two servers, because a node's menu then does the same.
-#[inline(never)]
 pub(super) fn hosts(lang: Lang, run: &Run) -> Vec<FaultTarget> {
     let mut hosts = run.hosts();
     if hosts.iter().all(|it| it.servers.len() < 2) {
@@ -53,7 +52,6 @@ pub(super) fn hosts(lang: Lang, run: &Run) -> Vec<FaultTarget> {
     hosts.iter().filter_map(target).collect()
 }
 
-#[inline(never)]
 pub(super) fn quick_cuts(lang: Lang, run: &Run, members: &Members) -> Vec<FaultTarget> {
     let target = |member: &Member| {
         let button = NodeActionBuilder::new(lang, run, members, member).fault(FaultKind::CutOff);

@@ -35,7 +35,6 @@ pub(crate) fn ring_keys(session: &Session) -> Option<Vec<(String, u16)>> {
 }
 
 /// Builds both views. It is not inlined, so that it stays out of the code that the first lab needs.
-#[inline(never)]
 fn draw_topic(
     session: &Session,
     members: &Members,

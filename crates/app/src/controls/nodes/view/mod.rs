@@ -31,7 +31,6 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<NodesPanelVie
     session.shows_tab(ControlTab::Nodes).then(|| panel(session, members))
 }
 
-#[inline(never)]
 fn panel(session: &Session, members: &Members) -> NodesPanelView {
     let builder = LayoutButtons::new(session);
     let mut view = NodesPanelView {

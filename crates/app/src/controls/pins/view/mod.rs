@@ -55,7 +55,6 @@ fn presented_key(session: &Session, run: &Run) -> Option<Vec<u8>> {
     Some(key.filter(|_| is_typed(last) && begin < last.started_at)?.to_vec())
 }
 
-#[inline(never)]
 fn ring_label(session: &Session, run: &Run, members: &Members, key: &[u8]) -> RingLabel {
     let lang = session.page.lang;
     let Copies { all: copies, lost_write } = Copies::of(session, run, members, key);
@@ -88,7 +87,6 @@ pub(crate) fn draw(session: &Session, members: &Members) -> Option<PinsView> {
     Some(strip(session, session.run.as_ref()?, members, key))
 }
 
-#[inline(never)]
 fn strip(session: &Session, run: &Run, members: &Members, selected: &[u8]) -> PinsView {
     let (lang, pins) = (session.page.lang, &session.controls.pins);
     let hides_slot = session.lessons.part_view().is_some_and(|it| it.hides(Detail::Slots));

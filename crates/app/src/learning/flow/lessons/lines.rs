@@ -91,7 +91,6 @@ fn build(session: &mut Session, design: &Design) -> Result<(), String> {
 }
 
 /// In a part with the editor, a `design` line replaces what the learner has built.
-#[inline(never)]
 fn replace_draft(session: &mut Session, line: &LessonLine) {
     let LessonLine::Directive(text) = line else { return };
     if session.lesson_state().part().is_none_or(|it| it.design.is_none()) {

@@ -147,7 +147,6 @@ fn restart(session: &mut Session) {
 }
 
 /// Shows reveal number `shown` (from 1) of the step's result.
-#[inline(never)]
 fn show_reveal(session: &mut Session, shown: usize) -> bool {
     skip_to_next_line(session);
     let Some(presented) = session.lessons.presented_mut() else { return false };
@@ -170,7 +169,6 @@ fn show_reveal(session: &mut Session, shown: usize) -> bool {
 }
 
 /// Runs the solution's next line. After the last line, it reveals the answer to the next graded question.
-#[inline(never)]
 fn run_solution(session: &mut Session) -> bool {
     let Some(line) = session.next_solution_line().cloned() else {
         session.lesson_handler().reveal_answer();

@@ -38,7 +38,6 @@ pub(super) fn draw(session: &Session, run: &Run) -> Vec<String> {
 }
 
 /// The equivalent commands on a real cluster, or `None` if the line has none.
-#[inline(never)]
 pub(crate) fn of_line(session: &Session, line: &LessonLine) -> Option<Vec<String>> {
     let (lang, run) = (session.page.lang, session.run.as_ref()?);
     let text = match line {

@@ -39,7 +39,6 @@ pub(super) fn in_use(session: &Session, lines: &[LessonLine]) -> Option<BlockVie
 }
 
 /// Each snippet of a configuration, with a caption and a button that copies it.
-#[inline(never)]
 pub(super) fn settings(session: &Session, config: &ClientConfig) -> Vec<BlockView> {
     let (lang, Some(run)) = (session.page.lang, &session.run) else { return Vec::new() };
     let address = |ix| run.world().entry_address(Place::Host, ix).to_string();

@@ -203,7 +203,6 @@ fn description(scene: &Scene<'_>, side: &[usize], effect: WallKind, direction: &
     text(scene.lang, id, &args)
 }
 
-#[inline(never)]
 fn wall(
     scene: &Scene<'_>,
     partitions: &[&Partition],

@@ -39,7 +39,6 @@ pub(crate) fn summary_text(lang: Lang, run: &Run, story: &Story) -> String {
 }
 
 /// At most `max` lines about the latest calls that waited, or were applied unexpectedly.
-#[inline(never)]
 pub(crate) fn log_lines(lang: Lang, run: &Run, max: usize) -> Vec<(Time, String)> {
     let now = run.world().now();
     let calls = run.application_calls().rev();

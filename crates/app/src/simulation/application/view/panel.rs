@@ -62,7 +62,6 @@ pub(crate) fn replay_button(session: &Session) -> Option<Button> {
     Some(choice(word(session.page.lang, "card-replay"), change.msg(), false))
 }
 
-#[inline(never)]
 fn libraries(session: &Session) -> Vec<Button> {
     let (lang, current) = (session.page.lang, session.client().map(|config| config.preset()));
     let prompt = Button { label: word(lang, "application-pick"), is_on: true, ..Button::default() };

@@ -92,7 +92,6 @@ fn of_container_event(lang: Lang, who: &str, event: ContainerEvent) -> String {
     text(lang, id, &[("who", who.into()), ("count", count.into())])
 }
 
-#[inline(never)]
 fn of_new_address(lang: Lang, run: &Run, fault: &NewAddress) -> String {
     let id = if fault.keeps_disk { "did-new-address" } else { "did-new-address-no-disk" };
     let first = fault.nodes.first().map(|ix| run.name_of(*ix)).unwrap_or_default();

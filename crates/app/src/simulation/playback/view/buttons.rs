@@ -37,7 +37,6 @@ pub fn clock(session: &Session) -> (String, String) {
 }
 
 /// The clock of a lesson without a timeline. It counts from the part's latest failure, or else from its beginning.
-#[inline(never)]
 fn lesson_clock(session: &Session, run: &Run, begin: Time) -> (String, String) {
     let (lang, now) = (session.page.lang, run.world().now());
     let failure =

@@ -144,7 +144,6 @@ impl Operations {
         }
     }
 
-    #[inline(never)]
     fn rewind(&mut self, to: Time) {
         self.formed_at = self.formed_at.filter(|since| *since <= to);
         for operation in &mut self.all {

@@ -52,7 +52,6 @@ fn list(source: &Source<'_>, title: String, block: Block) -> Draft {
     draft
 }
 
-#[inline(never)]
 fn move_form(source: &Source<'_>, form: &MoveFormView) -> Draft {
     let mut draft = editor(word(source.lang, "nodes-form-title"), "", Some(Block::MoveForm));
     draft.add(form.submit.clone(), ActionStyle::Main);
@@ -64,7 +63,6 @@ fn move_form(source: &Source<'_>, form: &MoveFormView) -> Draft {
 }
 
 /// The card that asks for a replica's master, or offers the next step of a key-by-key slot migration.
-#[inline(never)]
 fn choice(source: &Source<'_>, choice: &Choice) -> Draft {
     let Choice { title, text, buttons } = choice.clone();
     if source.session.controls.nodes.held.is_some() {

@@ -147,7 +147,6 @@ fn describe_unaware_master(source: &Source<'_>, story: &Story, draft: &mut Draft
     draft.paragraphs.push(std::mem::replace(&mut draft.card.text, rich::text(lang, id, &args)));
 }
 
-#[inline(never)]
 pub(super) fn outcome(source: &Source<'_>, index: usize) -> Option<Draft> {
     let story = known_story(source.run, index)?;
     let mut draft = with_narrator(source.session, source.run, |narrator| match story.outcome {
@@ -258,7 +257,6 @@ fn took_over(
     draft
 }
 
-#[inline(never)]
 pub(super) fn lost_writes(source: &Source<'_>) -> Option<Draft> {
     /// The card names the first writes, and Details more of them.
     const MAX_NAMED: usize = 2;

@@ -57,7 +57,6 @@ pub(super) fn keys(source: &Source<'_>) -> Option<Draft> {
     Some(draft)
 }
 
-#[inline(never)]
 pub(super) fn traffic(source: &Source<'_>) -> Draft {
     let [lead, rest] = headline(source);
     if actions::traffic(source.run).is_none() {
@@ -71,7 +70,6 @@ pub(super) fn traffic(source: &Source<'_>) -> Draft {
     Draft { has_live_counts: true, ..draft }
 }
 
-#[inline(never)]
 pub(super) fn removal(source: &Source<'_>, node: ContainerIx) -> Draft {
     let args = [("who", source.run.name_of(node).into())];
     let description = rich::text(source.lang, "nodes-removed", &args);
@@ -79,7 +77,6 @@ pub(super) fn removal(source: &Source<'_>, node: ContainerIx) -> Draft {
 }
 
 /// The card after a remedy was applied. It says whether the cluster is healthy again.
-#[inline(never)]
 pub(super) fn remedy(source: &Source<'_>) -> Option<Draft> {
     let (lang, (_, titles)) = (source.lang, source.session.controls.card.applied_remedy.as_ref()?);
     let title = text(lang, "card-remedy", &[("remedy", titles[lang as usize].as_str().into())]);
@@ -92,7 +89,6 @@ pub(super) fn remedy(source: &Source<'_>) -> Option<Draft> {
 }
 
 /// A replica that has got another master, and the masters that have no replica now.
-#[inline(never)]
 pub(super) fn replica_move(source: &Source<'_>, index: usize) -> Option<Draft> {
     let (run, lang, entry) = (source.run, source.lang, &source.run.log()[index]);
     let (EntrySource::Container(replica), Some(ServerEvent::BecameReplica { master, why })) =
@@ -221,7 +217,6 @@ pub(super) fn refusal(source: &Source<'_>) -> Option<Draft> {
 }
 
 /// The card of a lab whose files have not started.
-#[inline(never)]
 pub(super) fn without_run(session: &Session, members: &Members) -> Draft {
     let lang = session.page.lang;
     let title = word(lang, "card-set-up");
@@ -256,7 +251,6 @@ pub(super) fn or_advice(source: &Source<'_>, mut latest: Draft) -> (Draft, Optio
     }
 }
 
-#[inline(never)]
 fn of_advice(title: String, advice: Advice) -> Draft {
     let mut draft = Draft::new(CardKind::Start, title, Rich::of(&advice.text));
     for (index, button) in advice.buttons.into_iter().enumerate() {

@@ -107,7 +107,6 @@ fn first_tour(
 }
 
 /// The card of a built-in lab's tour, whose steps continue through failures and outages.
-#[inline(never)]
 fn of_lab(
     source: &Source<'_>,
     tour: &StepsView,

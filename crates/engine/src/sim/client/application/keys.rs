@@ -42,7 +42,6 @@ pub fn is_adding_keys(world: &World) -> bool {
 
 impl World {
     /// Starts a client that writes a key set. `None` if the set is invalid or would exceed the size limits.
-    #[inline(never)]
     pub(in crate::sim) fn add_keys(
         &mut self,
         at: Place,

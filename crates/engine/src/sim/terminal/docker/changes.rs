@@ -53,7 +53,6 @@ impl World {
 
     /// The chosen containers whose service a procedure has changed, even in a setting that has no effect here. Records
     /// what they are now created from.
-    #[inline(never)]
     pub(super) fn redefined(
         &mut self,
         client: ClientId,
