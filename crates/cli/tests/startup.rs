@@ -136,7 +136,7 @@ fn a_working_cluster_does_not_pass_beside_a_server_that_does_not_start() {
         ("command: redis-server --repl-backlog-size 0", "repl-backlog-size"),
         ("command: valkey-server", "needs valkey-server"),
         ("stop_grace_period: 5sec", "stop_grace_period"),
-        ("healthcheck: {test: redis-cli ping, interval: 5}", "healthcheck.interval"),
+        ("healthcheck: {test: redis-cli ping, interval: 5}", "value of “interval”"),
         ("healthcheck: {test: [redis-cli, ping]}", "healthcheck.test"),
         ("mem_limit: 512Mi", "mem_limit"),
         ("cpus: 500m", "cpus"),
