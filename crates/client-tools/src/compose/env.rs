@@ -9,7 +9,6 @@ pub(super) mod file;
 use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
-use super::host_paths::{HOME, ROOT_VARIABLE};
 use std::collections::BTreeMap;
 
 /// Variables by name.
@@ -68,11 +67,6 @@ impl Env {
     /// The value of a variable.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
         self.outer.get(name).or(self.values.get(name)).map(String::as_str)
-    }
-    /// Whether the project is a folder on disk. Only that is complete: a link leaves out the files and variables that its
-    /// run does not read.
-    pub(super) fn is_on_disk(&self) -> bool {
-        self.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME))
     }
 
     /// Replaces the variables in `text` with their values.

@@ -1,6 +1,7 @@
 //! Maps absolute paths on the Docker host to paths among a project's files.
 
 use super::caller::Caller;
+use super::env::Env;
 use slotlab_common::model::files::{Files, normalize_path};
 
 /// The variable that holds the project's directory on the host. It is unset for a project in the web page.
@@ -26,6 +27,12 @@ pub(super) fn is_absolute(path: &str) -> bool {
         || path.as_bytes().get(1) == Some(&b':')
         || path.contains("://")
         || path.starts_with("git@")
+}
+
+/// Whether the project is a folder on disk. Only that is complete: a link leaves out the files and variables that its run
+/// does not read.
+pub(super) fn is_on_disk(env: &Env) -> bool {
+    env.get(ROOT_VARIABLE).is_some_and(|root| !root.starts_with(HOME))
 }
 
 impl HostPaths {

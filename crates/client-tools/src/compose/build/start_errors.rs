@@ -7,7 +7,7 @@ use super::{BuildInputs, PlannedContainer, paths};
 use crate::compose::diagnostic::FilePlace;
 use crate::compose::diagnostic_code::DiagnosticCode;
 use crate::compose::diagnostics::Diagnostics;
-use crate::compose::host_paths::is_absolute;
+use crate::compose::host_paths::{is_absolute, is_on_disk};
 use crate::compose::model::mounts::MountSource;
 use crate::compose::model::{ComposeService, Project};
 use slotlab_common::model::config::ConfigError;
@@ -61,7 +61,7 @@ pub(super) fn check_definitions(
         }
         let is_cut = |name: &str| name.ends_with(':') || name.is_empty() && service.build.is_none();
         if let Some(image) =
-            service.image.as_ref().filter(|it| inputs.env.is_on_disk() && is_cut(&it.value))
+            service.image.as_ref().filter(|it| is_on_disk(inputs.env) && is_cut(&it.value))
         {
             let args = vec![("key", "image".to_owned()), ("example", "redis:7.4".to_owned())];
             diagnostics.report(&image.at, DiagnosticCode::ValueInvalid, args);
@@ -99,7 +99,7 @@ pub(super) fn check_definitions(
 /// Whether the project certainly has no file or folder at this path of the host.
 fn is_missing(inputs: &BuildInputs, path: &str) -> bool {
     let exists = |path: String| inputs.files.iter().any(|it| Path::new(it.0).starts_with(&path));
-    inputs.env.is_on_disk()
+    is_on_disk(inputs.env)
         && !is_absolute(path)
         && normalize_path(path).is_some_and(|it| !exists(it))
 }
@@ -250,9 +250,19 @@ pub(super) fn starts_on_official_files(container: &PlannedContainer) -> bool {
 
 /// Whether the official image, a mount or the working directory may provide this folder.
 fn may_exist(container: &PlannedContainer, folder: &str) -> bool {
-    let (service, folder_path) = (container.service, Path::new(folder));
+    // `/var/run` is a link to `/run`.
+    fn resolved(path: &str) -> &Path {
+        Path::new(if Path::new(path).starts_with("/var/run") {
+            &path["/var".len()..]
+        } else {
+            path
+        })
+    }
+    let (service, folder_path) = (container.service, resolved(folder));
     let targets = service.mounts.iter().map(|it| &it.target).chain(&service.working_dir);
     FOLDERS.split(' ').any(|it| it == folder)
         || UNLISTED_FOLDERS.iter().any(|it| folder_path.starts_with(it))
-        || targets.map(Path::new).any(|it| it.starts_with(folder) || folder_path.starts_with(it))
+        || targets
+            .map(|it| resolved(it))
+            .any(|it| it.starts_with(folder_path) || folder_path.starts_with(it))
 }

@@ -14,6 +14,8 @@ use slotlab_common::model::config::{AclError, AclUser};
 const USERS_AND_ACLFILE_ERROR: &str = "Configuring Redis with users defined in redis.conf and at the same setting an ACL \
     file path is invalid. This setup is very likely to lead to configuration errors and security \
     holes, please define either an ACL file or declare users directly in your redis.conf, but not both.";
+/// The categories of later versions, and of the modules that their images load.
+const NEWER_CATEGORIES: &str = "array bloom cms cuckoo json search tdigest timeseries topk";
 const ABORTING: &str = "Aborting Redis startup because of ACL errors: ";
 const UNCHANGED: &str =
     "WARNING: ACL errors detected, no change to the previously active ACL rules was performed";
@@ -140,6 +142,17 @@ impl LoadedConfig {
         })
     }
 
+    /// Whether the image's version may know the command or category in this rule.
+    fn may_be_newer(&self, rule: &str) -> bool {
+        let is_unknown =
+            |category| !NEWER_CATEGORIES.split(' ').any(|it| it.eq_ignore_ascii_case(category));
+        match self.version {
+            ServerVersion::Redis70 => false,
+            ServerVersion::Unknown => true,
+            _ => !rule.get(1..).and_then(|it| it.strip_prefix('@')).is_some_and(is_unknown),
+        }
+    }
+
     /// Declares a user without the rules that are beyond the simulator: selectors, and commands that only
     /// a newer version or a module may know. An error comes with its rule and the rule's index.
     fn declare(
@@ -159,7 +172,7 @@ impl LoadedConfig {
                     rules.drain(index..=index + last);
                 }
                 (AclError::Selector, None) => return Err((index, rule.into(), AclError::Syntax)),
-                (AclError::UnknownCommand, _) if self.version != ServerVersion::Redis70 => {
+                (AclError::UnknownCommand, _) if self.may_be_newer(rule) => {
                     self.newer_directives.push((rule.to_owned(), at.clone()));
                     rules.retain(|other| *other != rule);
                 }

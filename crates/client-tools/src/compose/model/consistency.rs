@@ -52,6 +52,13 @@ fn check_service(service: &YamlValue, diagnostics: &mut Diagnostics) {
         }
     }
     report_conflict(service, "build.dockerfile", "build.dockerfile_inline", diagnostics);
+    for rule in find(service, "develop.watch").map_or(&[][..], YamlValue::items) {
+        let action = rule.get("action").and_then(YamlValue::text);
+        if action.is_some_and(|it| it.starts_with("sync")) && rule.get("target").is_none() {
+            let args = vec![("key", "watch".to_owned()), ("name", "target".to_owned())];
+            diagnostics.report(&rule.at, DiagnosticCode::KeyMissing, args);
+        }
+    }
     let mut report_invalid = |path: &str, example: &str| {
         let Some(value) = find(service, path) else { return };
         let args = vec![("key", path.to_owned()), ("example", example.to_owned())];

@@ -14,6 +14,7 @@ use super::diagnostic::FilePlace;
 use super::diagnostic_code::DiagnosticCode;
 use super::diagnostics::Diagnostics;
 use super::env::Env;
+use super::host_paths::is_on_disk;
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
 use fields::{LocatedText, field, report_wrong_type};
 pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
@@ -100,7 +101,7 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
         })
         .collect();
     let create_output = field(root, CREATE_OUTPUT, diagnostics);
-    schema::check(root, env.is_on_disk(), diagnostics);
+    schema::check(root, is_on_disk(env), diagnostics);
     consistency::check(root, diagnostics);
     Some(Project {
         name,

@@ -68,7 +68,8 @@ const KEYS: &[Row] = &[
     ("S.ports.-", &[Text, Integer], "published"),
     ("S.ports.-", &[Text], "name mode protocol app_protocol"),
     ("S.ports.-", &[Name], "host_ip"),
-    ("S.volumes S.configs S.secrets S.build.secrets S.env_file S.devices", &[Name, Map], "-"),
+    ("S.volumes", &[Volume, Map], "-"),
+    ("S.configs S.secrets S.build.secrets S.env_file S.devices", &[Name, Map], "-"),
     ("S.volumes.-", &[OneOf("bind volume tmpfs cluster npipe image")], "type"),
     ("S.volumes.-", &[Text], "source target consistency"),
     ("S.volumes.-", &[Bool], "read_only"),
@@ -276,7 +277,7 @@ impl Checker<'_> {
             Some(_) => types.iter().find_map(|it| it.example()).map(str::to_owned),
             None => None,
         };
-        let lacks_variable = |text: &str| text.is_empty() || text.ends_with([':', '=']);
+        let lacks_variable = |text: &str| text.ends_with('=') || text.split(':').any(str::is_empty);
         let takes_scalar = takes_text || example.is_some();
         if takes_scalar && !self.has_all_variables && value.text().is_some_and(lacks_variable) {
             return;

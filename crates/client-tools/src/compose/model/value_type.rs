@@ -33,6 +33,8 @@ pub(super) enum ValueType {
     ContainerName,
     PullPolicy,
     PortMapping,
+    /// A mount in the short syntax.
+    Volume,
     Address,
     /// An address in `extra_hosts`.
     HostAddress,
@@ -77,6 +79,7 @@ impl ValueType {
                     .accepts_scalar(text, style)
                     || text.strip_prefix("every_").is_some_and(is_duration)
             }
+            Self::Volume => is_text && !text.split(':').any(str::is_empty),
             Self::PortMapping => !text.contains(' '),
             Self::Address => text.is_empty() || is_address(text),
             Self::HostAddress => is_host_address(text),
@@ -103,6 +106,7 @@ impl ValueType {
             Self::Image => "redis:7.4",
             Self::ContainerName => "redis-1",
             Self::PullPolicy => "missing",
+            Self::Volume => "./data:/data",
             Self::PortMapping => "\"7000:6379\"",
             Self::Address | Self::HostAddress => "10.0.0.2",
             Self::HostEntry => "db:10.0.0.2",

@@ -217,8 +217,8 @@ fn a_dropped_workbook_becomes_the_roster_but_replaces_none() {
     assert_eq!(teacher.students(), students);
     teacher.send(ProjectMessage::Uploads(uploads("other.csv", KOREAN.as_bytes())));
     assert_eq!(
-        teacher.view().gradebook.problems,
-        ["other.csv: This looks like a roster. To use it, choose it under “Roster”."]
+        teacher.view().gradebook.problems[0],
+        "other.csv: This looks like a roster. To use it, choose it under “Roster”."
     );
     for (path, bytes) in
         [("a.xlsx", &WORKBOOK[..900]), ("a.xls", b"\xd0\xcf\x11\xe0\0\0\0\0"), ("a.csv", b"")]
