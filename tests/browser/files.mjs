@@ -39,7 +39,7 @@ test('a folder that is dropped is a project, whatever else lies in it', async ({
 test('a lab leaves as a zip, with the run as text and as a picture, and comes back from it', async ({ open }) => {
   const page = await open();
   await nodes(page, 6);
-  await more(page, 'Share');
+  await page.locator('#labs').click();
   const [given] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download the project (zip)' }).click(),
@@ -50,7 +50,10 @@ test('a lab leaves as a zip, with the run as text and as a picture, and comes ba
   for (const name of ['docker-compose.yml', 'transcript.md', 'stage.svg', 'stage.png']) {
     check(bytes.includes(name), `${name} is missing`);
   }
+  await page.keyboard.press('Escape');
+  await more(page, 'Share');
   await page.getByRole('button', { name: 'Copy as text' }).click();
+  check(await page.getByRole('button', { name: 'Download the project (zip)' }).count() === 0, 'Share offers the whole project');
   await page.getByText('Copied, to paste into an issue').waitFor();
   await page.keyboard.press('Escape');
   await drag(page, [zip]);

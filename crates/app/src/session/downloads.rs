@@ -16,11 +16,13 @@ impl Session {
         }
     }
 
-    /// Downloads this run as a zipped project that works without this page.
+    /// Downloads the project with its run, as a zip that works without this page. It is the user's own, so it is whole.
     pub(crate) fn export(&mut self) {
-        let Some(run) = &self.run else { return };
-        let lang = self.page.lang;
-        let files = export::folder(self.editor.files(), run.world(), run.log(), lang);
+        let project = self.editor.files();
+        let files = match &self.run {
+            Some(run) => export::folder(project, run.world(), run.log(), self.page.lang),
+            None => project.iter().map(|(path, text)| (path.into(), text.into())).collect(),
+        };
         self.effects.push(Effect::DownloadArchive { name: "slotlab-lab.zip".into(), files });
     }
 

@@ -103,7 +103,6 @@ pub(crate) fn ShareLink(ShareLinkProps { share, button, label, lang }: &ShareLin
                 if share.can_save {
                     <button class={classes!("btn", share.link.is_none().then_some("pri"))}
                         onclick={dispatch.reform(|_| Message::Share(ShareMessage::Save))}>{ say("share-save") }</button>
-                    <button class="btn" onclick={dispatch.reform(|_| Message::Share(ShareMessage::Export))}>{ say("export-open") }</button>
                     <button class="btn" onclick={tell}>{ say("export-copy") }</button>
                 }
             </p>

@@ -14,7 +14,7 @@ use slotlab_ui_kit::manual::ManualPage;
 use slotlab_ui_kit::shared::Shared;
 use slotlab_ui_protocol::messages::lab_store::LabStoreMessage;
 use slotlab_ui_protocol::messages::storage::StorageMessage;
-use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage};
+use slotlab_ui_protocol::messages::{Message, PageMessage, ProjectMessage, ShareMessage};
 use slotlab_ui_protocol::page::Dialog;
 use slotlab_ui_protocol::view::lab_store::{BuiltInLabRow, LabListing, LabMenu, OwnLabRow};
 use yew::prelude::*;
@@ -138,9 +138,11 @@ fn LabList(LabListProps { list, lang }: &LabListProps) -> Html {
 fn saved_data(lang: Lang, dispatch: &Callback<Message>) -> Html {
     let say = |id: &str| word(lang, id);
     let export = dispatch.reform(|_: MouseEvent| Message::Storage(StorageMessage::Export));
+    let download = dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::Export));
     html! {
         <>
             <h2>{ say("storage-title") }</h2>
+            <button class="lab" onclick={download}><b>{ say("export-open") }</b></button>
             <button class="lab" onclick={export}><b>{ say("storage-export") }</b><span>{ say("storage-export-says") }</span></button>
             <ChooseFiles class="lab" accept=".json" label={say("storage-import")} description={say("storage-import-says")} />
         </>
