@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect as baseExpect } from '@playwright/test';
 import { laptop, patience, phone, screenshot, test } from './harness.mjs';
-import { button, card, controlTab, more, nodeIs, press, ready, say, view, writePinned } from './learner.mjs';
+import { button, card, controlTab, more, nodeIs, press, ready, say, tab, view, writePinned } from './learner.mjs';
 import { expectRoom } from './room.mjs';
 
 const expect = baseExpect.configure({ timeout: patience });
@@ -163,3 +163,19 @@ for (const locale of ['en-US', 'ko-KR']) {
     await expect.poll(async () => (await guest.evaluate(inspect)).scrolling).toEqual([]);
   });
 }
+
+test('under the notice of a shared lab and above the console, the card is whole', async ({ open }) => {
+  const options = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce', pace: 'step', realTime: true };
+  const page = await open({ ...options, path: '?keys=user:1..30' });
+  await press(page, '7001', 'k');
+  await page.locator('#card.is-chapter').waitFor();
+  await more(page, 'Share');
+  const { search, hash } = new URL(await page.locator('.share .field').first().inputValue());
+  await page.close();
+
+  const guest = await open({ ...options, path: search + hash });
+  await guest.locator('#app .greeting').waitFor();
+  await tab(guest, 'Log');
+  await guest.locator('#app .has-console #card').waitFor();
+  await expect.poll(() => guest.locator('#card .card-body').evaluate((it) => it.scrollHeight - it.clientHeight)).toBeLessThanOrEqual(1);
+});
