@@ -1,7 +1,7 @@
 //! The console's line editor: the input line, its history, Tab completion and history search.
 //!
 //! It only handles text, and lasts until the page is closed, whichever run is open. The browser tracks the caret;
-//! [`edit`] implements the terminal keys that a browser's input field lacks.
+//! [`edit`](slotlab_ui_protocol::messages::console::edit) implements the terminal keys that a browser's input field lacks.
 
 /// The console's input line and its history.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
