@@ -94,7 +94,7 @@ fn every_frame_of_the_first_tour_has_its_step_and_the_main_button() {
     }
     let expected = [
         ("Add 300 keys", true),
-        ("Adding…", false),
+        ("Adding…", true),
         ("Kill 7001", true),
         ("Next", true),
         ("Next", false),
