@@ -296,6 +296,25 @@ fn the_users_of_a_shared_network_restart_after_its_owner() {
 }
 
 #[test]
+fn a_title_names_the_owner_of_a_network_that_is_started_too() {
+    let spec = compose::read(&labs::find("tutorial-6").expect("built in").files()).spec;
+    let mut world = start_cluster(&spec.expect("it has servers"), None);
+    wait(&mut world, 10);
+    // With the only replica of 7001 as a master, no remedy needs 7001 itself.
+    let is_replica_of_7001 = |ix: &Ix| {
+        let role = send(&mut world.clone(), *ix, &["ROLE"]);
+        matches!(role, Some(Reply::Array(items)) if items.get(2) == Some(&Reply::Integer(7001)))
+    };
+    let replica = (3..6).map(Ix).find(is_replica_of_7001).expect("it has one");
+    send(&mut world, replica, &["CLUSTER FAILOVER TAKEOVER"]);
+    wait(&mut world, 10);
+    kill(&mut world, &[1, 2, 3, 4, 5, 0], 5);
+    let rows = rows(&Remedies::run_all(&world, Source::Simulation));
+    let title = "Start 7001, then start all 3 stopped masters";
+    assert!(rows.iter().any(|it| it.starts_with(title)), "{rows:?}");
+}
+
+#[test]
 fn a_listing_gets_assumptions_and_no_key_count() {
     let remedies = Remedies::run_all(&two_masters_dead(0), Source::Listing);
     let expected =

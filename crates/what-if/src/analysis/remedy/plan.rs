@@ -59,6 +59,8 @@ pub(super) enum Line {
 pub(super) struct Plan {
     pub(super) actions: Vec<(Millis, Action)>,
     pub(super) lines: Vec<Line>,
+    /// The containers that it starts only because others use their network.
+    pub(super) network_owners: Vec<ContainerIx>,
     /// The time of the next action.
     pub(super) end: Millis,
 }
@@ -131,6 +133,7 @@ impl Plan {
             !world.is_up(owner) && is_used_by(nodes) && !is_used_by(&running)
         });
         if !owners.is_empty() {
+            self.network_owners.extend(owners.iter().filter(|ix| !nodes.contains(ix)));
             self.containers("start", Action::Start, &owners);
             self.sleep(PAUSE);
         }

@@ -65,7 +65,14 @@ impl Remedy {
             }
             text(lang, "remedy-title", &[("first", first.into()), ("next", next.into())])
         };
-        self.steps.iter().map(title).reduce(join_titles).unwrap_or_default()
+        let mut titles: Vec<String> = self.steps.iter().map(title).collect();
+        let owners = &self.plan.network_owners;
+        let start = self.steps.iter().position(|step| matches!(step, Step::Start(_)));
+        if let Some(at) = start.filter(|_| !owners.is_empty()) {
+            let formatter = DiagnosisFormatter { lang, name: names };
+            titles.insert(at, attribute_with_nodes(formatter, "remedy-title", "start", owners));
+        }
+        titles.into_iter().reduce(join_titles).unwrap_or_default()
     }
 
     /// The result in a few words: `Loses 196 keys`.
