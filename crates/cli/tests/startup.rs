@@ -223,6 +223,10 @@ fn services_that_may_start_get_no_error() {
         service("redis", "restart: '', network_mode: '', extra_hosts: {a: [10.0.0.1, 10.0.0.2]}"),
         service("redis:8", "command: --user app on +@json +hgetex"),
         service("redis", "command: --unixsocket /var/run/redis/a, tmpfs: [/run/redis]"),
+        service("redis", "command: /c/redis.conf, volumes: ['c:/c']")
+            + "volumes: {c: {external: true}}\n",
+        service("redis", "command: /c/redis.conf, volumes: ['c:/c']")
+            + "volumes: {c: {driver_opts: {type: none, o: bind, device: /srv/c}}}\n",
         service("busybox", "network_mode: 'container:vpn'"),
         service("redis", "extra_hosts: ['a:host-gateway', 'b=[::1]', 'c:::1'], dns: 1.1.1.1"),
         service("redis", "mem_limit: 1g, deploy: {resources: {limits: {memory: 1024M}}}"),
@@ -230,6 +234,20 @@ fn services_that_may_start_get_no_error() {
     ] {
         let (_, printed) = check("may-start", &bitnami("redis", OPEN, OPEN, &more));
         assert!(!printed.contains("error:"), "{more}{printed}");
+    }
+}
+
+#[test]
+fn masterauth_is_needed_only_with_replicas() {
+    let server = "image: redis, command: --cluster-enabled yes --requirepass a";
+    let nodes = ["a", "b", "c", "d", "e", "f"].map(|it| format!("  {it}: {{{server}}}\n")).concat();
+    for replicas in [0, 1] {
+        let job = format!(
+            "image: redis, depends_on: [a, b, c, d, e, f], command: 'redis-cli -a a --cluster create \
+             a:6379 b:6379 c:6379 d:6379 e:6379 f:6379 --cluster-replicas {replicas} --cluster-yes'"
+        );
+        let (_, printed) = check("masterauth", &format!("services:\n{nodes}  job: {{{job}}}\n"));
+        assert_eq!(printed.contains("error: requirepass is set"), replicas == 1, "{printed}");
     }
 }
 

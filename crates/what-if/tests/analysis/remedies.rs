@@ -303,7 +303,7 @@ fn a_title_names_the_owner_of_a_network_that_is_started_too() {
     // With the only replica of 7001 as a master, no remedy needs 7001 itself.
     let is_replica_of_7001 = |ix: &Ix| {
         let role = send(&mut world.clone(), *ix, &["ROLE"]);
-        matches!(role, Some(Reply::Array(items)) if items.get(2) == Some(&Reply::Integer(7001)))
+        matches!(role, Some(Reply::Array(items)) if items.get(2) == Some(&Reply::Int(7001)))
     };
     let replica = (3..6).map(Ix).find(is_replica_of_7001).expect("it has one");
     send(&mut world, replica, &["CLUSTER FAILOVER TAKEOVER"]);

@@ -37,11 +37,18 @@ pub(super) struct CreateJob<'a> {
     exits: bool,
 }
 
+/// Whether the project's jobs create a cluster without replicas, and add no node to it.
+pub(super) fn creates_only_masters(routes: &Routes) -> bool {
+    let jobs = CreateJob::of_project(routes.planned);
+    !jobs.is_empty()
+        && jobs.iter().all(|job| job.replicas == 0)
+        && !joined_by_job(routes).contains(&true)
+}
+
 /// Checks every job that creates a cluster.
 pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagnostics) {
     let planned = routes.planned;
-    let jobs: Vec<CreateJob> =
-        planned.iter().enumerate().flat_map(|(ix, it)| CreateJob::all(ix, it)).collect();
+    let jobs = CreateJob::of_project(planned);
     let node_count = planned
         .iter()
         .filter(|it| it.server().is_some_and(|server| server.config.cluster_enabled))
@@ -107,6 +114,10 @@ fn joined_addresses(argv: &[String]) -> Vec<String> {
 }
 
 impl<'a> CreateJob<'a> {
+    fn of_project(planned: &'a [PlannedContainer<'a>]) -> Vec<CreateJob<'a>> {
+        planned.iter().enumerate().flat_map(|(ix, it)| CreateJob::all(ix, it)).collect()
+    }
+
     pub(super) fn all(ix: usize, it: &'a PlannedContainer<'a>) -> Vec<CreateJob<'a>> {
         match &it.launch {
             Launch::Cli { argv, stdin, sleep } => {

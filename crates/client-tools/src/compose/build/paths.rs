@@ -41,13 +41,14 @@ pub(super) fn covering_mount<'a, 'p>(
     covering.min_by_key(|(_, rest)| rest.len())
 }
 
-/// Whether another container may provide `path`: through `volumes_from`, or as a job that runs before the service.
+/// Whether `path` may come from elsewhere: `volumes_from`, an external volume, or a job that runs before the service.
 pub(super) fn may_be_provided(service: &ComposeService, path: &str) -> bool {
     let waits_for_job = service.depends_on.iter().any(|it| it.condition == Condition::Completed);
     let is_shared =
         |mount: &Mount| matches!(mount.source, MountSource::Host(_) | MountSource::Volume(_));
     service.lifecycle_key.iter().any(|it| ["volumes_from", "pre_start"].contains(&&*it.value))
-        || waits_for_job && covering_mount(service, path).is_some_and(|it| is_shared(it.0))
+        || covering_mount(service, path)
+            .is_some_and(|(it, _)| it.is_external || waits_for_job && is_shared(it))
 }
 
 /// Looks up `path` in the mounts of `service`.

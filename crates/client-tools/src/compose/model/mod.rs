@@ -17,6 +17,7 @@ use super::env::Env;
 use super::host_paths::is_on_disk;
 use super::yaml::{YamlEntry, YamlKind, YamlValue};
 use fields::{LocatedText, field, report_wrong_type};
+use mounts::MountSource;
 pub(super) use service::{Build, ComposeService, Condition, DEFAULT_CONTEXT};
 
 /// A compose file.
@@ -82,7 +83,7 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
         .collect();
     let mut configs = definitions(root, "configs", env, diagnostics);
     configs.extend(definitions(root, "secrets", env, diagnostics));
-    let services: Vec<ComposeService> = named(root, "services", diagnostics)
+    let mut services: Vec<ComposeService> = named(root, "services", diagnostics)
         .into_iter()
         .filter(|entry| !entry.key.starts_with("x-"))
         .filter_map(|entry| ComposeService::read(entry, diagnostics))
@@ -100,6 +101,11 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
             (kind == "tmpfs").then(|| entry.key.to_string())
         })
         .collect();
+    for mount in services.iter_mut().flat_map(|it| &mut it.mounts) {
+        let MountSource::Volume(name) = &mount.source else { continue };
+        mount.is_external =
+            root.get("volumes").and_then(|it| it.get(name)).is_some_and(is_external);
+    }
     let create_output = field(root, CREATE_OUTPUT, diagnostics);
     schema::check(root, is_on_disk(env), diagnostics);
     consistency::check(root, diagnostics);
@@ -113,6 +119,13 @@ pub(super) fn read(root: &YamlValue, env: &Env, diagnostics: &mut Diagnostics) -
         create_output,
         at: at.unwrap_or_else(|| root.at.clone()),
     })
+}
+
+/// Whether a volume exists already, or shows a folder or a device of the host.
+fn is_external(volume: &YamlValue) -> bool {
+    let device = volume.get("driver_opts").and_then(|it| it.get("device")?.text());
+    volume.get("external").is_some_and(|it| it.text() != Some("false"))
+        || device.is_some_and(|it| it != "tmpfs")
 }
 
 /// The top-level `configs:` or `secrets:`. Their keys begin with the section, since both may use one name.

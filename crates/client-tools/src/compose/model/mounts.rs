@@ -14,6 +14,8 @@ pub(in crate::compose) struct Mount {
     /// The mount point, as an absolute path in the container.
     pub(in crate::compose) target: String,
     pub(in crate::compose) is_read_only: bool,
+    /// Whether it is a named volume that has files from outside the project.
+    pub(in crate::compose) is_external: bool,
 }
 
 /// The source of a mount.
@@ -61,7 +63,13 @@ pub(super) fn configs(
             let target =
                 if target.starts_with('/') { target } else { format!("{folder}/{target}") };
             let source = MountSource::Config(format!("{section}/{}", name.value));
-            Some(Mount { at: item.at.clone(), source, target, is_read_only: false })
+            Some(Mount {
+                at: item.at.clone(),
+                source,
+                target,
+                is_read_only: false,
+                is_external: false,
+            })
         })
         .collect()
 }
@@ -72,7 +80,13 @@ pub(super) fn tmpfs(value: &YamlValue, diagnostics: &mut Diagnostics) -> Vec<Mou
         .into_iter()
         .map(|LocatedText { value, at }| {
             let target = value.split(':').next().unwrap_or_default().to_owned();
-            Mount { at, source: MountSource::Tmpfs, target, is_read_only: false }
+            Mount {
+                at,
+                source: MountSource::Tmpfs,
+                target,
+                is_read_only: false,
+                is_external: false,
+            }
         })
         .collect()
 }
@@ -92,7 +106,13 @@ fn short_volume(text: &LocatedText) -> Mount {
     let (source, target) = split_volume(&text.value);
     let mode = text.value.rsplit(':').next().unwrap_or_default();
     let is_read_only = mode.split(',').any(|it| it == "ro");
-    Mount { at: text.at.clone(), source: source_of(source), target: target.into(), is_read_only }
+    Mount {
+        at: text.at.clone(),
+        source: source_of(source),
+        target: target.into(),
+        is_read_only,
+        is_external: false,
+    }
 }
 
 /// The mount point of a volume in short syntax.
@@ -141,5 +161,5 @@ fn long_volume(item: &YamlValue, diagnostics: &mut Diagnostics) -> Option<Mount>
         (Some(_), Some(_)) | (_, None) => MountSource::Anonymous,
     };
     let is_read_only = field(item, "read_only", diagnostics).is_some_and(|it| it.value == "true");
-    Some(Mount { at: item.at.clone(), source, target, is_read_only })
+    Some(Mount { at: item.at.clone(), source, target, is_read_only, is_external: false })
 }
