@@ -1,6 +1,7 @@
 //! `slotlab picture`: renders a recorded run as SVG, PNG or GIF.
 
 use crate::record::read_text;
+use rayon::prelude::*;
 use resvg::tiny_skia::{Pixmap, Transform};
 use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 use slotlab_engine::timeline::link::URL_PREFIX;
@@ -8,6 +9,9 @@ use slotlab_ui_protocol::view::animation::PictureOptions;
 use slotlab_ui_stage::still::{self, PictureFormat, SIZE};
 use std::io::{IsTerminal, Write, stdout};
 use std::path::Path;
+
+/// How many frames are rasterised side by side. Each takes 1.3 MB.
+const FRAMES_PER_BATCH: usize = 32;
 
 /// Writes the picture of a link or a file to the standard output.
 pub(crate) fn write(
@@ -31,8 +35,13 @@ pub(crate) fn write(
         }
         PictureFormat::Gif => {
             let (mut gif, fonts) = (rendered.gif(), fonts()?);
-            for (svg, duration) in rendered.stills() {
-                gif.add(rasterize(&svg, 1, &fonts)?.take(), duration);
+            let stills: Vec<(String, u64)> = rendered.stills().collect();
+            for batch in stills.chunks(FRAMES_PER_BATCH) {
+                let frames: Vec<_> =
+                    batch.par_iter().map(|(svg, _)| rasterize(svg, 1, &fonts)).collect();
+                for (pixels, (_, duration)) in frames.into_iter().zip(batch) {
+                    gif.add(pixels?.take(), *duration);
+                }
             }
             gif.finish()
         }
