@@ -54,6 +54,7 @@ const COMMANDS: [Usage; 8] = [
                   --idle        Only the main thread's work while nothing happens\n  \
                   --keys        Only adding keys, and frames and memory with them\n  \
                   --requests    Only the view Requests\n  \
+                  --scale       Only each feature at its usual size and at ten times that\n  \
                   --lighthouse  Also report Lighthouse scores; npx downloads it",
     },
     Usage {

@@ -73,7 +73,7 @@ async function pinThree(page) {
 async function cancel(page, count) {
   await page.locator('#add-keys').fill(`user:1..${count}`);
   await button(page, `Add ${grouped(count)}`).click();
-  await page.waitForFunction(() => document.querySelector('progress')?.value);
+  await page.waitForFunction(() => /** @type {HTMLProgressElement | null} */ (document.querySelector('.keys-panel progress'))?.value);
   const seconds = await timePress(page, 'Cancel');
   await expect(page.locator('#card-title')).toContainText('Cancelled');
   return { 'cancelled after, s': seconds };

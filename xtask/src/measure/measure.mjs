@@ -13,6 +13,7 @@ import { diagnosis } from './diagnosis.mjs';
 import { entrances, phonePage } from './entrances.mjs';
 import { grading } from './grading.mjs';
 import { keys } from './keys.mjs';
+import { scale } from './scale.mjs';
 import { requests, topics } from './topics.mjs';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);
@@ -257,9 +258,14 @@ async function gradingRound(line) {
   return { ...await grading(await returningPage(), line.address, false), ...await grading(await returningPage(), line.address, true) };
 }
 
+/** @param {{ address: string }} line the served page */
+function scaleRound(line) {
+  return scale(returningPage, line.address);
+}
+
 const entrancesRound = (line) => entrances(browser, line.site);
 
-const parts = { '--entrances': entrancesRound, '--diagnosis': diagnosisRound, '--grading': gradingRound, '--idle': idleRound, '--keys': keysRound, '--requests': requestsRound };
+const parts = { '--entrances': entrancesRound, '--diagnosis': diagnosisRound, '--grading': gradingRound, '--idle': idleRound, '--keys': keysRound, '--requests': requestsRound, '--scale': scaleRound };
 const measure = Object.entries(parts).find(([option]) => process.argv.includes(option))?.[1] ?? round;
 await Promise.all(folders.map(precompress));
 const lines = await Promise.all(folders.map((one) => startServer({ site: siteIn(one) })));

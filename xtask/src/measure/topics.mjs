@@ -2,7 +2,7 @@
 
 import { button, controlTab, speed, traffic, view } from '../../../tests/browser/learner.mjs';
 
-const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
+export const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
 
 /** @typedef {import('@playwright/test').Page} Page */
 
@@ -10,7 +10,7 @@ const VIEWS = ['Ring', 'Hosts', 'Slots', 'Beliefs', 'Sequence'];
  * @param {() => Promise<unknown>} action
  * @returns {Promise<number>} how long it takes, in seconds
  */
-async function seconds(action) {
+export async function seconds(action) {
   const began = performance.now();
   await action();
   return (performance.now() - began) / 1000;
