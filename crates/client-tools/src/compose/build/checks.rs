@@ -146,16 +146,6 @@ fn ports_unused(
     }
 }
 
-/// Reports the cluster nodes that could not log in to their master.
-pub(super) fn check_masterauth(planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
-    for built in planned.iter().filter_map(|it| it.server.as_ref()) {
-        let config = &built.server.config;
-        if config.cluster_enabled && config.requirepass.is_some() && config.masterauth.is_none() {
-            diagnostics.add(built.place("requirepass"), DiagnosticCode::MasterauthMissing, []);
-        }
-    }
-}
-
 /// Checks a single server's configuration.
 fn check_config(
     server: &ServerContainer,

@@ -37,18 +37,11 @@ pub(super) struct CreateJob<'a> {
     exits: bool,
 }
 
-/// Whether the project's jobs create a cluster without replicas, and add no node to it.
-pub(super) fn creates_only_masters(routes: &Routes) -> bool {
-    let jobs = CreateJob::of_project(routes.planned);
-    !jobs.is_empty()
-        && jobs.iter().all(|job| job.replicas == 0)
-        && !joined_by_job(routes).contains(&true)
-}
-
 /// Checks every job that creates a cluster.
 pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagnostics) {
     let planned = routes.planned;
-    let jobs = CreateJob::of_project(planned);
+    let jobs: Vec<CreateJob> =
+        planned.iter().enumerate().flat_map(|(ix, it)| CreateJob::all(ix, it)).collect();
     let node_count = planned
         .iter()
         .filter(|it| it.server().is_some_and(|server| server.config.cluster_enabled))
@@ -64,6 +57,11 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
     // If a script is broken, the arguments that it passes to redis-cli are not reported as well.
     let is_broken = diagnostics.has(DiagnosticCode::ScriptLineEnds);
     let joined = joined_by_job(routes);
+    let may_have_replicas =
+        jobs.is_empty() || jobs.iter().any(|job| 0 < job.replicas) || joined.contains(&true);
+    if may_have_replicas {
+        check_masterauth(planned, diagnostics);
+    }
     for job in jobs.iter().filter(|_| !is_broken) {
         if let Some(word) = job.invalid_address() {
             let (at, args) =
@@ -74,6 +72,16 @@ pub(super) fn check(project: &Project, routes: &Routes, diagnostics: &mut Diagno
         job.check_arguments(planned, diagnostics);
         job.check_timing(planned, diagnostics);
         job.check_nodes(routes, &joined, diagnostics);
+    }
+}
+
+/// Reports the cluster nodes that could not log in to their master.
+fn check_masterauth(planned: &[PlannedContainer], diagnostics: &mut Diagnostics) {
+    for built in planned.iter().filter_map(|it| it.server.as_ref()) {
+        let config = &built.server.config;
+        if config.cluster_enabled && config.requirepass.is_some() && config.masterauth.is_none() {
+            diagnostics.add(built.place("requirepass"), DiagnosticCode::MasterauthMissing, []);
+        }
     }
 }
 
@@ -114,10 +122,6 @@ fn joined_addresses(argv: &[String]) -> Vec<String> {
 }
 
 impl<'a> CreateJob<'a> {
-    fn of_project(planned: &'a [PlannedContainer<'a>]) -> Vec<CreateJob<'a>> {
-        planned.iter().enumerate().flat_map(|(ix, it)| CreateJob::all(ix, it)).collect()
-    }
-
     pub(super) fn all(ix: usize, it: &'a PlannedContainer<'a>) -> Vec<CreateJob<'a>> {
         match &it.launch {
             Launch::Cli { argv, stdin, sleep } => {

@@ -125,9 +125,6 @@ pub(super) fn build(
     job::check(project, &routes, diagnostics);
     let pinned = create_output::read(project, files, &routes, diagnostics);
     checks::check(&planned, &spaces, diagnostics);
-    if !job::creates_only_masters(&routes) {
-        checks::check_masterauth(&planned, diagnostics);
-    }
     health::check(&services, &planned, &spaces, diagnostics);
     if running.is_none() && planned.iter().all(|it| it.server().is_none_or(limits::is_tls_only)) {
         report_no_servers(project, &planned, diagnostics);
