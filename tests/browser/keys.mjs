@@ -79,3 +79,12 @@ test('an address starts keys and traffic once, and a pasted list adds to them on
   await button(page, '트래픽: 핫 키').click();
   await soon(button(page, '핫 키 하나')).toHaveAttribute('aria-pressed', 'true');
 });
+
+test('the progress of adding keys has a name', async ({ open }) => {
+  const page = await open({ realTime: true });
+  await ready(page);
+  await page.locator('#first').waitFor({ state: 'detached' });
+  await page.locator('#add-keys').fill('user:1..200000');
+  await button(page, 'Add 200,000').click();
+  await expect(page.locator('.keys-panel progress')).toHaveAccessibleName('Progress');
+});

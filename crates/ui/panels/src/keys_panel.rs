@@ -37,7 +37,7 @@ pub fn KeysPanel(KeysPanelProps { view, sections, lang }: &KeysPanelProps) -> Ht
                 if [Section::Traffic, Section::ReplicaReads, Section::KeepWriting, Section::Wait, Section::TopologyRefresh].iter().any(|it| sections.has(*it)) { { panel.traffic(traffic) } }
             </div>
             if let Some((done, total)) = add.progress {
-                <progress value={done.to_string()} max={total.to_string()} aria-label={add.note.clone()} />
+                <progress value={done.to_string()} max={total.to_string()} aria-label={word(*lang, "opening-progress")} />
             }
             <div id="add-keys-status" role="status" tabindex="-1">
                 if !add.note.is_empty() { <p class="panel-note">{ &add.note }</p> }
