@@ -223,10 +223,10 @@ fn services_that_may_start_get_no_error() {
         service("redis", "restart: '', network_mode: '', extra_hosts: {a: [10.0.0.1, 10.0.0.2]}"),
         service("redis:8", "command: --user app on +@json +hgetex"),
         service("redis", "command: --unixsocket /var/run/redis/a, tmpfs: [/run/redis]"),
-        service("redis", "command: /c/redis.conf, volumes: ['c:/c']")
-            + "volumes: {c: {external: true}}\n",
-        service("redis", "command: /c/redis.conf, volumes: ['c:/c']")
-            + "volumes: {c: {driver_opts: {type: none, o: bind, device: /srv/c}}}\n",
+        service("redis", "command: /c/redis.conf, volumes: ['conf:/c']")
+            + "volumes: {conf: {external: true}}\n",
+        service("redis", "command: /c/redis.conf, volumes: ['conf:/c']")
+            + "volumes: {conf: {driver_opts: {type: none, o: bind, device: /srv/c}}}\n",
         service("busybox", "network_mode: 'container:vpn'"),
         service("redis", "extra_hosts: ['a:host-gateway', 'b=[::1]', 'c:::1'], dns: 1.1.1.1"),
         service("redis", "mem_limit: 1g, deploy: {resources: {limits: {memory: 1024M}}}"),
