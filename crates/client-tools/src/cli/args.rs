@@ -2,12 +2,13 @@
 //!
 //! Options come first, and the first word that is not an option starts the command. The arguments of `--cluster` may
 //! appear anywhere. In Redis: `parseOptions`, `createClusterManagerCommand`.
-//! TLS, Unix sockets, `--eval` and the measuring modes are refused as "not simulated".
+//! TLS, Unix sockets, `--eval` and modes such as `--stat` and `--latency` are refused as "not simulated".
 
 mod modes;
 mod uri;
 
 use crate::cli::io::OutputStream;
+pub(crate) use modes::KeyMetric;
 use modes::Modes;
 use slotlab_common::primitives::Millis;
 
@@ -218,7 +219,7 @@ impl EarlyExit {
 /// Whether a `redis-cli` with these arguments reads commands from its input, rather than running a single one.
 pub fn reads_commands(argv: &[String]) -> bool {
     parse(argv).is_ok_and(|options| {
-        options.command.is_empty() && options.cluster.is_none() && !options.modes.is_scan_or_pipe()
+        options.command.is_empty() && options.cluster.is_none() && !options.modes.is_bulk()
     })
 }
 

@@ -1,11 +1,14 @@
 //! The bulk modes of `redis-cli`: `--scan` lists keys, and `--pipe` sends the commands in standard input.
+//! `--bigkeys` and `--hotkeys` start here and continue in [`key_stats`].
 //!
 //! In Redis: `scanMode`, `pipeMode`.
 //! Pipelining is not simulated: `--pipe` waits for each reply before it sends the next command.
 
 use super::connection::{LINK, OnFailure};
-use super::format::{as_received, format};
+use super::format::format;
 use super::io::{CliAnswer, Request};
+use super::key_stats;
+use super::requests::{fail, scan_page};
 use super::state::{BulkProgress, CliPhase, SessionState};
 use crate::cli::args::ReplyFormat;
 use crate::cli::replay_log::{Flow, ReplayLog, Stop};
@@ -39,7 +42,16 @@ pub(super) fn advance(state: &mut SessionState, log: &mut ReplayLog) -> Flow<Cli
         None if setup.options.modes.pipe => {
             BulkProgress::Pipe { input: read_stdin(log)?.into(), replies: 0, errors: 0 }
         }
-        None => BulkProgress::Scan { cursor: "0".into() },
+        None => match setup.options.modes.key_metric {
+            Some(metric) => BulkProgress::KeyStats(key_stats::begin(log, metric)?),
+            None => BulkProgress::Scan { cursor: "0".into() },
+        },
+        Some(BulkProgress::KeyStats(stats)) => BulkProgress::KeyStats(key_stats::advance(
+            &setup.options,
+            state.connection.protocol,
+            log,
+            &stats,
+        )?),
         Some(BulkProgress::Scan { cursor }) => scan(state, log, cursor)?,
         Some(BulkProgress::Pipe { mut input, replies, errors }) => {
             let Some(words) = next_command(&mut input) else {
@@ -55,26 +67,9 @@ pub(super) fn advance(state: &mut SessionState, log: &mut ReplayLog) -> Flow<Cli
     Ok(CliPhase::Begin)
 }
 
-fn fail<T>(log: &mut ReplayLog, message: impl Into<Bytes>) -> Flow<T> {
-    log.print_stderr(message);
-    Err(Stop::Exit(1))
-}
-
 fn scan(state: &SessionState, log: &mut ReplayLog, cursor: Bytes) -> Flow<BulkProgress> {
     let setup = &state.setup;
-    let mut words = vec![b"SCAN".to_vec(), cursor.to_vec()];
-    words.extend(setup.options.modes.pattern.iter().flat_map(|it| [b"MATCH".to_vec(), it.clone()]));
-    let Some(reply) = log.call(LINK, Argv::new(words))? else {
-        return fail(log, "\nI/O error\n");
-    };
-    let parts = match as_received(reply, state.connection.protocol) {
-        Reply::Error(text) => return fail(log, [b"SCAN error: ", &text[..], b"\n"].concat()),
-        Reply::Array(parts) => parts,
-        _ => Vec::new(),
-    };
-    let [Reply::Bulk(cursor), Reply::Array(keys)] = &parts[..] else {
-        return fail(log, "Non ARRAY response from SCAN!\n");
-    };
+    let (cursor, keys) = scan_page(&setup.options, state.connection.protocol, log, &cursor)?;
     let style = if setup.format == ReplyFormat::Standard { setup.format } else { ReplyFormat::Raw };
     if !keys.is_empty() {
         log.print_stdout(
@@ -84,11 +79,7 @@ fn scan(state: &SessionState, log: &mut ReplayLog, cursor: Bytes) -> Flow<BulkPr
     if setup.options.interval != Millis(0) {
         log.request(Request::Sleep(setup.options.interval))?;
     }
-    if cursor == "0" {
-        Err(Stop::Exit(0))
-    } else {
-        Ok(BulkProgress::Scan { cursor: cursor.clone() })
-    }
+    if cursor == "0" { Err(Stop::Exit(0)) } else { Ok(BulkProgress::Scan { cursor }) }
 }
 
 /// Sends a command. Of the replies only errors are shown.

@@ -41,7 +41,7 @@ impl CliSession {
         let default_format = if env.stdout_tty { ReplyFormat::Standard } else { ReplyFormat::Raw };
         let setup = Setup {
             format: options.format.unwrap_or(default_format),
-            interactive: options.command.is_empty() && !options.modes.is_scan_or_pipe(),
+            interactive: options.command.is_empty() && !options.modes.is_bulk(),
             stdin_tty: env.stdin_tty,
             options,
         };
@@ -124,7 +124,7 @@ impl SessionState {
         if setup.options.auth.is_some() && setup.options.warns_about_auth && self.bulk.is_none() {
             log.print_stderr(crate::cli::args::PASSWORD_WARNING);
         }
-        if setup.options.modes.is_scan_or_pipe() {
+        if setup.options.modes.is_bulk() {
             return bulk::advance(self, log);
         }
         let on_failure = if setup.interactive { OnFailure::Print } else { OnFailure::Quiet };

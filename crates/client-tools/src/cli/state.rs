@@ -2,6 +2,7 @@
 
 use super::args::{Options, ReplyFormat};
 use super::connection::CliConnection;
+use super::key_stats::KeyStats;
 use bytes::Bytes;
 use slotlab_common::primitives::Time;
 use std::sync::Arc;
@@ -51,11 +52,12 @@ pub struct SessionState {
     pub(super) bulk: Option<BulkProgress>,
 }
 
-/// The progress of `--scan` or `--pipe`.
+/// The progress of `--scan`, `--pipe`, `--bigkeys` or `--hotkeys`.
 #[derive(Clone, Debug)]
 pub(super) enum BulkProgress {
     Scan { cursor: Bytes },
     Pipe { input: Bytes, replies: u64, errors: u64 },
+    KeyStats(Arc<KeyStats>),
 }
 
 /// A command that is being run, with its remaining repetitions.

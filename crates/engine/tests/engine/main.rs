@@ -14,6 +14,7 @@ mod eviction;
 mod export;
 mod fingerprints;
 mod history;
+mod key_stats;
 mod manager;
 mod mixed_versions;
 mod new_address;

@@ -7,7 +7,7 @@ use slotlab_common::primitives::quote::split;
 
 /// Options of redis-cli 7.0.15 that are not simulated.
 const UNSIMULATED_FLAGS: &str = "--askpass --tls --insecure --stat --latency --latency-history \
-    --latency-dist --mono --replica --slave --bigkeys --memkeys --hotkeys --ldb --ldb-sync-mode";
+    --latency-dist --mono --replica --slave --memkeys --ldb --ldb-sync-mode";
 const UNSIMULATED_WITH_VALUE: &str = "-s --sni --cacert --cacertdir --cert --key --tls-ciphers \
     --tls-ciphersuites --show-pushes --lru-test --rdb --functions-rdb --memkeys-samples \
     --intrinsic-latency --eval";
@@ -21,6 +21,8 @@ const NEWER_OPTIONS: &str = "-t -4 -6 --count --cursor --top --keystats --keysta
 pub(crate) struct Modes {
     /// `--scan`
     pub(crate) scan: bool,
+    /// `--bigkeys`, `--hotkeys`
+    pub(crate) key_metric: Option<KeyMetric>,
     /// `--pattern`, `--quoted-pattern`
     pub(crate) pattern: Option<Vec<u8>>,
     /// `--pipe`
@@ -37,10 +39,19 @@ pub(crate) struct Modes {
     pub(crate) reply_delimiter: Option<String>,
 }
 
+/// What a scan ranks keys by.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum KeyMetric {
+    /// `--bigkeys`, which takes precedence.
+    Size,
+    /// `--hotkeys`
+    Frequency,
+}
+
 impl Modes {
-    /// Whether `--scan` or `--pipe` runs instead of the user's commands.
-    pub(crate) fn is_scan_or_pipe(&self) -> bool {
-        self.scan || self.pipe
+    /// Whether a mode such as `--scan` or `--pipe` runs instead of the user's commands.
+    pub(crate) fn is_bulk(&self) -> bool {
+        self.scan || self.pipe || self.key_metric.is_some()
     }
 
     /// Parses an option if it belongs here. Returns the number of arguments consumed, or 0 for any other option.
@@ -48,6 +59,8 @@ impl Modes {
         let is_among = |list: &str| list.split(' ').any(|it| it == name);
         match (name, value) {
             ("--scan", _) => self.scan = true,
+            ("--bigkeys", _) => self.key_metric = Some(KeyMetric::Size),
+            ("--hotkeys", _) => self.key_metric = self.key_metric.or(Some(KeyMetric::Frequency)),
             ("--pipe", _) => self.pipe = true,
             ("-x", _) => self.stdin_last = true,
             _ if is_among(UNSIMULATED_FLAGS)

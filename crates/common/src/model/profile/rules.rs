@@ -183,6 +183,10 @@ pub struct Rules {
     pub cli_small_clusters: bool,
     /// `del-node` removes a node that does not answer.
     pub cli_removes_dead_nodes: bool,
+    /// `--bigkeys` and `--hotkeys` send READONLY, so they work on a replica.
+    pub cli_scans_replicas: bool,
+    /// `--bigkeys` and `--hotkeys` put no single quotes around a quoted key.
+    pub cli_quotes_keys_once: bool,
 }
 
 const REDIS_7_0: Rules = Rules {
@@ -262,6 +266,8 @@ const REDIS_7_0: Rules = Rules {
     cli_atomic_migration: false,
     cli_small_clusters: false,
     cli_removes_dead_nodes: false,
+    cli_scans_replicas: false,
+    cli_quotes_keys_once: false,
 };
 
 const REDIS_7_4: Rules = Rules {
@@ -290,6 +296,8 @@ const REDIS_7_4: Rules = Rules {
     sanitizes_payloads: true,
     reads_last_entry: true,
     getkeys_takes_bare_command: true,
+    cli_scans_replicas: true,
+    cli_quotes_keys_once: true,
     ..REDIS_7_0
 };
 
@@ -355,6 +363,7 @@ const VALKEY_9_1: Rules = Rules {
     cli_atomic_migration: true,
     cli_small_clusters: true,
     cli_removes_dead_nodes: true,
+    cli_quotes_keys_once: false,
     asks_at_exec: true,
     strict_transactions: true,
     sunsubscribe_on_master: false,
