@@ -5,10 +5,10 @@ use super::changes::is_limit;
 use super::json::{Json, object};
 use super::task::{Completion, Deployment};
 use super::{Context, containers, long_id};
-use crate::sim::World;
 use crate::sim::entry::Log;
 use crate::sim::terminal::files::{OPTIONS_FILE, absolute};
 use crate::sim::terminal::{Failure, Origin, Outcome, Spawn};
+use crate::sim::{ContainerState, World};
 use slotlab_client_tools::cli::Note;
 use slotlab_client_tools::compose::{
     self, Caller, Diagnostic, DiagnosticCode, Files, LoadedProject, Severity,
@@ -214,7 +214,12 @@ impl World {
             let command = call
                 .lifecycle_command(&self.spec, scope)
                 .filter(|_| !scope.is_empty() && self.terminal.copied.is_empty());
-            return Ok(self.start_lifecycle_command(&command.ok_or_else(no_file)??, log));
+            let command = command.ok_or_else(no_file)??;
+            let exists = |ix: &ContainerIx| self.state(*ix) != ContainerState::Absent;
+            if call.has("force-recreate") && command.targets.iter().any(exists) {
+                return Err(call.unsupported("--force-recreate"));
+            }
+            return Ok(self.start_lifecycle_command(&command, log));
         };
         let mut notes = notes(&loaded, |diagnostic| {
             call.verb != "run" || !diagnostic.code.name().starts_with("create-")
