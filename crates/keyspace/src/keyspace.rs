@@ -129,11 +129,11 @@ impl Keyspace {
         self.entries().map(size).sum::<usize>() as u64
     }
     /// Whether `key` has the same value here as in `other`, or is missing from both. Expiry times
-    /// are ignored, and so is consumer group state that is not replicated.
+    /// and encodings are ignored, and so is consumer group state that is not replicated.
     pub fn same_value(&self, other: &Keyspace, key: &[u8]) -> bool {
-        match (self.get(key).map(|e| &e.value), other.get(key).map(|e| &e.value)) {
-            (Some(Value::Stream(mine)), Some(Value::Stream(theirs))) => mine.is_copy_of(theirs),
-            (mine, theirs) => mine == theirs,
+        match (self.get(key), other.get(key)) {
+            (Some(mine), Some(theirs)) => mine.value.has_content_of(&theirs.value),
+            (mine, theirs) => mine.is_none() && theirs.is_none(),
         }
     }
     /// The key that expires first, and when (Unix ms).

@@ -87,6 +87,17 @@ const LISTPACK_VALUE: usize = 64;
 const EMBSTR: usize = 44;
 
 impl Value {
+    pub(crate) fn has_content_of(&self, other: &Value) -> bool {
+        match (self, other) {
+            (Value::Text(a), Value::Text(b)) => a.bytes == b.bytes,
+            (Value::List(a), Value::List(b)) => a == b,
+            (Value::Set(a), Value::Set(b)) => a.members == b.members,
+            (Value::Hash(a), Value::Hash(b)) => a.fields == b.fields,
+            (Value::Zset(a), Value::Zset(b)) => a.iter().eq(b.iter()),
+            (Value::Stream(a), Value::Stream(b)) => a.is_copy_of(b),
+            _ => false,
+        }
+    }
     /// The type name that `TYPE` returns.
     pub fn type_name(&self) -> &'static str {
         match self {

@@ -105,7 +105,7 @@ pub(super) fn has_address(world: &World, from: ContainerIx, to: ContainerIx) -> 
 }
 
 /// An address that a node is configured to announce, but at which no peer or client can reach it.
-pub(super) fn wrong_announcement(
+pub fn wrong_announcement(
     world: &World,
     running: &[ContainerIx],
     ix: ContainerIx,

@@ -21,6 +21,7 @@ mod survey;
 pub use cause::Cause;
 pub use evidence::{Evidence, Statement};
 pub use formatter::DiagnosisFormatter;
+pub use links::wrong_announcement;
 pub use nodes::{flagged_peers, has_never_synced, is_served, master_of, replicas_of, running_node};
 pub use slots::broken_migrations;
 pub use survey::ClusterSurvey;

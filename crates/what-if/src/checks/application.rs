@@ -3,9 +3,41 @@
 
 use crate::checks::check_value::CheckValue;
 use crate::checks::context::{CheckContext, number, slot_arg};
-use slotlab_engine::sim::Action;
+use slotlab_common::primitives::{Millis, Time};
 use slotlab_engine::sim::availability::SlotStatus;
-use slotlab_engine::sim::history::{ApplicationOutage, ClientKind, Operation};
+use slotlab_engine::sim::history::{ApplicationOutage, ClientKind, Operation, Outcome};
+use slotlab_engine::sim::{Action, World};
+
+/// A write that has waited this long counts as failed, because some libraries never time out.
+const STALLED: Millis = Millis(2000);
+
+/// A write of an application, as far as it is known at one moment.
+#[derive(Clone, Copy, Debug)]
+pub struct Call<'a> {
+    /// When it began.
+    pub started_at: Time,
+    /// When it ended, or that moment if it is stalled.
+    pub ended_at: Time,
+    /// Whether it has failed or is stalled.
+    pub has_failed: bool,
+    /// The library's error message, if it gave one.
+    pub error: Option<&'a str>,
+}
+
+/// The writes of applications that have ended or stalled by `now`, the oldest first.
+pub fn calls_until(world: &World, now: Time) -> impl DoubleEndedIterator<Item = Call<'_>> {
+    let operations = world.history().operations();
+    let writes = operations.filter(|it| it.kind == ClientKind::Application && it.is_write());
+    writes.filter_map(move |it| {
+        let ended_at = it.ended_at.filter(|at| *at <= now);
+        (ended_at.is_some() || it.started_at + STALLED <= now).then(|| Call {
+            started_at: it.started_at,
+            ended_at: ended_at.unwrap_or(now),
+            has_failed: ended_at.is_none() || it.outcome != Outcome::Acknowledged,
+            error: ended_at.and(it.caller_error()),
+        })
+    })
+}
 
 impl<'a> CheckContext<'a> {
     /// The outages of this part, as far as they are known at `now`. The history may reach further.
@@ -32,6 +64,19 @@ impl<'a> CheckContext<'a> {
         let mut later = self.entries().filter(|it| failure.is_some_and(|(at, _)| *at < it.at));
         CheckValue::Bool(
             later.any(|it| matches!(it.action(), Some(Action::StartApplication { .. }))),
+        )
+    }
+
+    pub(super) fn application_healthy(&self) -> CheckValue {
+        let mut successes = calls_until(self.world, self.now).rev().take_while(|it| !it.has_failed);
+        let span = successes.next().zip(successes.last());
+        CheckValue::Duration(
+            span.map_or(0, |(last, first)| last.ended_at.micros_since(first.ended_at)),
+        )
+    }
+    pub(super) fn application_refreshes(&self) -> CheckValue {
+        CheckValue::Bool(
+            self.world.applications().last().is_some_and(|it| it.next_reload.is_some()),
         )
     }
 

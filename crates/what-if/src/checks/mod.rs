@@ -3,14 +3,16 @@
 //!
 //! Invariant: a check tests the cluster's state and history, never what was typed.
 
-mod application;
+pub mod application;
 mod arithmetic;
 pub mod check_value;
 pub mod context;
 pub mod error;
 pub mod expression;
 mod key_checks;
+mod key_damage;
 pub mod key_pattern;
+pub mod memory;
 mod operations;
 mod parser;
 mod probe;

@@ -4,9 +4,13 @@
 use crate::analysis::survival::hosts_of;
 use crate::checks::check_value::CheckValue;
 use crate::checks::context::{CheckContext, number, text};
+use crate::checks::expression::NO_VALUE;
+use crate::checks::memory::is_short_of_memory;
 use crate::hosts::{Host, is_placed_by_network};
 use slotlab_common::model::spec::ContainerIx;
+use slotlab_engine::diagnosis::wrong_announcement;
 use slotlab_engine::node::Node;
+use slotlab_engine::sim::ContainerState;
 
 /// The kind of thing that a name in a check refers to.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -80,6 +84,13 @@ impl<'a> CheckContext<'a> {
         self.world.nodes().filter(move |(_, node)| id.is_some() && node.cluster().my_master() == id)
     }
 
+    pub(super) fn servers_short_of_memory(&self, args: &[CheckValue]) -> CheckValue {
+        let Some(CheckValue::Number(harmless_bytes)) = args.first() else { return NO_VALUE };
+        let is_short = |node: &&Node| is_short_of_memory(node, harmless_bytes.unsigned_abs());
+        let shard = |ix| self.replicas_of(ix).map(|it| it.1).chain(self.world.node(ix));
+        number(self.owners().into_iter().flat_map(shard).filter(is_short).count())
+    }
+
     pub(super) fn masters_with_replica(&self) -> CheckValue {
         number(self.owners().iter().filter(|ix| self.replicas_of(**ix).next().is_some()).count())
     }
@@ -91,6 +102,30 @@ impl<'a> CheckContext<'a> {
                 .any(|(ix, node)| !host.contains(&ix) && node.replication().link_is_up())
         };
         number(self.owners().into_iter().filter(has_remote_replica).count())
+    }
+
+    /// How many slot owners have a replica that could take over, on any host or only on another one.
+    pub(super) fn masters_with_eligible_replica(&self, must_be_remote: bool) -> CheckValue {
+        let has_eligible_replica = |master: &ContainerIx| {
+            let host = self.servers_beside(*master);
+            self.replicas_of(*master).any(|(ix, node)| {
+                node.replication().link_is_up()
+                    && self.world.state(ix) != ContainerState::Paused
+                    && !node.config().replica_no_failover
+                    && !self.has_wrong_address(ix)
+                    && !(must_be_remote && host.contains(&ix))
+            })
+        };
+        number(self.owners().into_iter().filter(has_eligible_replica).count())
+    }
+
+    pub(super) fn wrong_addresses(&self) -> CheckValue {
+        number(self.world.nodes().filter(|(ix, _)| self.has_wrong_address(*ix)).count())
+    }
+
+    fn has_wrong_address(&self, server: ContainerIx) -> bool {
+        let running: Vec<_> = self.world.nodes().map(|(ix, _)| ix).collect();
+        wrong_announcement(self.world, &running, server).is_some()
     }
 
     pub(super) fn known_by(&self, args: &[CheckValue]) -> CheckValue {

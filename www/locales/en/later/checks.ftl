@@ -302,3 +302,13 @@ verify-no-answer = the answer is empty, or is none of the choices
 verify-no-solution = there is no solution block, so the task cannot be tested
 verify-ungradable = the solution exceeds the limits of grading
 verify-unsolved = the solution ends without meeting: { $detail }
+progress-of-application-healthy = Time without a failed write: { $value }
+progress-of-application-refreshes = { $value ->
+    [yes] The application reloads its slot map periodically
+   *[no] The application does not reload its slot map periodically
+}
+progress-of-masters-with-eligible-replica = Masters with a replica that could take over: { $count }
+progress-of-masters-with-eligible-remote-replica = Masters with a replica on another host that could take over: { $count }
+progress-of-wrong-addresses = Servers that announce a wrong address: { $count }
+progress-of-servers-short-of-memory = Servers short of memory: { $count }
+progress-of-keys-damaged = Keys deleted or damaged: { $count }

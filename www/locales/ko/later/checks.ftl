@@ -224,3 +224,13 @@ verify-no-answer = 정답이 비어 있거나 선택지에 없습니다
 verify-no-solution = solution 블록이 없어 풀 수 있는 문제인지 확인할 수 없습니다
 verify-ungradable = 풀이가 채점 한도를 넘습니다
 verify-unsolved = 풀이가 끝나도 충족되지 않는 조건: { $detail }
+progress-of-application-healthy = 쓰기 실패 없이 지난 시간: { $value }
+progress-of-application-refreshes = { $value ->
+    [yes] 애플리케이션이 슬롯 맵을 주기적으로 다시 읽습니다
+   *[no] 애플리케이션이 슬롯 맵을 주기적으로 다시 읽지 않습니다
+}
+progress-of-masters-with-eligible-replica = 넘겨받을 수 있는 레플리카가 있는 마스터: { $count }
+progress-of-masters-with-eligible-remote-replica = 넘겨받을 수 있는 레플리카가 다른 호스트에 있는 마스터: { $count }
+progress-of-wrong-addresses = 잘못된 주소를 알리는 서버: { $count }
+progress-of-servers-short-of-memory = 메모리가 부족한 서버: { $count }
+progress-of-keys-damaged = 삭제되거나 손상된 키: { $count }

@@ -5,8 +5,10 @@ use crate::sim::ids::{ClientId, EntryId};
 use bytes::Bytes;
 use slotlab_common::model::spec::ContainerIx;
 use slotlab_common::primitives::write_id::WriteId;
-use slotlab_common::primitives::{Argv, Reply, Slot, Time};
-use slotlab_keyspace::row::CommandFlags;
+use slotlab_common::primitives::{Argv, Reply, Rng, Seed, Slot, Time};
+use slotlab_keyspace::db::ExpiredKeyPolicy;
+use slotlab_keyspace::row::{CommandFlags, Handler};
+use slotlab_keyspace::{Db, Keyspace};
 
 /// The number of an operation in its run. A replay gives the same numbers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -306,5 +308,16 @@ impl Applied {
     /// The keys that its commands name. A key may occur more than once.
     pub fn keys(&self) -> impl Iterator<Item = Bytes> {
         self.commands.iter().flat_map(keys_of)
+    }
+    /// Repeats its effects on another keyspace.
+    pub fn replay(&self, keyspace: &mut Keyspace) {
+        // Replicated commands draw no random numbers.
+        let mut rng = Rng::new(Seed::default(), 0);
+        for argv in &self.commands {
+            if let Some(Handler::Data(handler)) = command_of(argv).map(|it| &it.handler) {
+                let mut db = Db::new(keyspace, self.at, &mut rng, ExpiredKeyPolicy::Keep, true);
+                _ = handler(&mut db, argv);
+            }
+        }
     }
 }

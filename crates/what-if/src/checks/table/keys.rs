@@ -2,12 +2,13 @@
 
 use crate::analysis::survival::census_of;
 use crate::checks::check_value::CheckValue;
-use crate::checks::context::{CheckContext, number};
+use crate::checks::context::{CheckContext, number, text};
 use crate::checks::expression::NO_VALUE;
 use crate::checks::expression::function::ExpressionType::{Number, Text};
 use crate::checks::expression::function::{
     CheckFunction, function, present_only, with_history, with_result_name,
 };
+use crate::checks::key_damage::damaged_keys;
 use crate::checks::replies::is_command;
 use crate::checks::topology::NameKind;
 use slotlab_common::model::spec::ContainerIx;
@@ -54,6 +55,13 @@ pub(super) const ROWS: &[CheckFunction] = &[
         "How often a key migrated to another node. There and back counts twice.",
         |s, _| key_moves(s.world.history(), s.since, s.now).map_or(NO_VALUE, number),
     )),
+    present_only(with_history(function(
+        "keys_damaged",
+        &[Text],
+        Number,
+        "How many keys lack what was written before the part or by the application, got an expiry, or are not where clients look for them. A list needs each element, in any order. Keys written with an expiry do not count, nor do names that begin with this text, unless it is empty.",
+        |s, a| number(damaged_keys(s, text(a, 0).as_bytes())),
+    ))),
     present_only(function(
         "max_keys",
         &[],

@@ -2,7 +2,9 @@
 
 use crate::checks::check_value::CheckValue;
 use crate::checks::context::{CheckContext, number, slot_arg};
-use crate::checks::expression::function::ExpressionType::{Duration, KeyOrSlot, Number, Text};
+use crate::checks::expression::function::ExpressionType::{
+    Bool, Duration, KeyOrSlot, Number, Text,
+};
 use crate::checks::expression::function::{CheckFunction, function, present_only, with_history};
 use crate::checks::replies::is_command;
 use bytes::Bytes;
@@ -73,6 +75,20 @@ pub(super) const ROWS: &[CheckFunction] = &[
         Number,
         "How many replicas the newest application waits for after a write.",
         |s, _| CheckValue::Number(crate::design::application_wait(s.world).into()),
+    )),
+    present_only(function(
+        "application_healthy",
+        &[],
+        Duration,
+        "How long all writes of the application have succeeded. One that has waited for 2 s has failed.",
+        |s, _| s.application_healthy(),
+    )),
+    present_only(function(
+        "application_refreshes",
+        &[],
+        Bool,
+        "Whether the newest application reloads its slot map periodically.",
+        |s, _| s.application_refreshes(),
     )),
 ];
 
