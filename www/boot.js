@@ -17,8 +17,8 @@ const HEAD_START_MS = 2000;
  * @param {string} lang
  */
 function entranceFiles(lang) {
-  const needsLessons = ['course', 'challenges', 'teachers'].some((name) => asked.has(name)) || asked.get('lesson');
-  const needsRest = ['hash', 'build', 'what-if'].includes(asked.get('topic')) || asked.get('replay') || asked.get('lesson') || asked.has('teachers');
+  const needsLessons = ['course', 'challenges', 'teachers', 'incident', 'runbook'].some((name) => asked.has(name)) || asked.get('lesson');
+  const needsRest = ['hash', 'build', 'what-if'].includes(asked.get('topic')) || asked.get('replay') || asked.get('lesson') || asked.has('teachers') || asked.has('incident');
   if (!needsLessons && !needsRest) return [];
   return [`${lang}-later`, 'course', needsLessons && `lessons-${lang}`, needsRest && 'rest'].filter(Boolean);
 }

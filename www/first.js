@@ -44,7 +44,7 @@
 
   /** @returns {string | undefined} The screen that the program will show, if that is certain. */
   const entrance = () => {
-    const hasOptions = ['embed', 'lab', 'topic', 'view', 'client', 'replay', 'server', 'seed', 'lesson', 'keys', 'traffic', 'pin', 'teachers', 'present'].some((name) => asked.has(name));
+    const hasOptions = ['embed', 'lab', 'topic', 'view', 'client', 'replay', 'server', 'seed', 'lesson', 'incident', 'runbook', 'keys', 'traffic', 'pin', 'teachers', 'present'].some((name) => asked.has(name));
     const hasState = Object.keys(kept).some((key) => key !== INPUT_KEY && /^slotlab\.(?!(lang|theme|pace|speed)$)/.test(key));
     if (location.hash || hasOptions || hasState) return undefined;
     if (asked.get('course')) return asked.get('course') === template('step')?.dataset.course ? 'step' : undefined;

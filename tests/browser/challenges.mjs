@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { fastForward } from './clock.mjs';
-import { addNodes, designItem, fail, fromMenu, submit, tasks } from './course-tasks.mjs';
+import { addNodes, designItem, fromMenu, submit, tasks } from './course-tasks.mjs';
 import { patience, phone, test } from './harness.mjs';
 import { button, nodeIs, writePinned } from './learner.mjs';
 import { expectRoom } from './room.mjs';
@@ -41,7 +41,6 @@ const STEPS = {
     await button(page, 'Back').click();
     await submit(page, 'split', { names: 'views:2 views:3 views:4 views:20' });
   },
-  'one-too-many': (page) => fromMenu(page, 'node-2', /Drain and remove/),
   'big-tenant': async (page) => {
     for (const [master, count] of [['7001', 50], ['7002', 16], ['7003', 19]]) await moveKeys(page, master, count);
   },
@@ -55,13 +54,6 @@ const STEPS = {
     await expectRoom(page, 'half moved');
     await button(page, 'Read both keys').click();
   },
-  'bad-neighbours': tasks['shop-placement.bad-neighbours'],
-  'old-news': async (page) => {
-    await fail(page, 'Cut replication.*', '7004');
-    await submit(page, 'write');
-    await submit(page, 'read', { reader: '7004, allowing replica reads' });
-  },
-  'no-majority': tasks['shop-failover.no-majority'],
   'broken-promise': async (page) => {
     await fromMenu(page, '7001', /^Cut off/);
     await writePinned(page, 'paid');

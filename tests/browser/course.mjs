@@ -112,6 +112,7 @@ for (const { name, resume, end, checksRoom = true, ...device } of learners) {
       });
     }
     await expect(page.locator('.course-ending h3')).toContainText(end);
+    await expect(page.locator('.course-ending + .learn-banner .btn')).toHaveText(/^(Take your first incident|첫 장애 대응하기)$/);
     await expect(page.locator('.learn-chapter > .learn-list > .is-done')).toHaveCount(steps.length);
     await expect(page.locator('.learn-list small').first(), 'a wrong prediction is marked').toBeAttached();
     expect(forms.size, [...forms].join()).toBeLessThanOrEqual(3);

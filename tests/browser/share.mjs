@@ -160,11 +160,14 @@ test('a recording of slotlab serve with redis-cli opens in the page', async ({ o
   const redisCli = onPath(['redis-cli', 'valkey-cli']);
   test.skip(!existsSync(slotlab), 'no slotlab binary; run: cargo build');
   test.skip(!redisCli, 'no redis-cli; run: sudo apt-get install redis-tools (or brew install redis)');
-  const port = 20_000 + (process.pid % 20_000);
+  // Above the ports of the native tests, and below those that Linux gives to outgoing connections (32768 and up).
+  const port = 30_000 + (process.pid % 2_700);
   const serve = spawn(slotlab, ['serve', '--quiet', '--nodes', '6', '--replicas', '1', '--port', String(port)]);
+  let errors = '';
+  serve.stderr.on('data', (text) => { errors += text; });
   const cli = (...words) => spawnSync(redisCli, ['-c', '-p', String(port), ...words], { encoding: 'utf8' }).stdout;
   try {
-    check(await becomes(() => cli('ping') === 'PONG\n'), 'it does not answer');
+    check(await becomes(() => cli('ping') === 'PONG\n'), `it does not answer: ${errors}`);
     check(cli('set', '{user}:1', 'Ada Lovelace') === 'OK\n', 'it is not served');
     check(cli('get', '{user}:1') === 'Ada Lovelace\n', 'it is not served');
     cli('slotlab', 'kill', String(port + 1));

@@ -43,9 +43,12 @@ fn is_view(module: &str) -> bool {
 
 #[test]
 fn state_never_imports_a_view() {
+    // It reads the console of another session, which it drives from outside.
+    const EXEMPT: &str = "learning/flow/evidence";
     let offences = each_path(&APP, |file, path| {
         let module = file.module_path();
-        (is_view(path) && !is_view(&module) && !is_above_session(&module)).then(|| path.to_owned())
+        (is_view(path) && !is_view(&module) && !is_above_session(&module) && module != EXEMPT)
+            .then(|| path.to_owned())
     });
     report("a view is computed from the state, not the other way", &offences);
 }

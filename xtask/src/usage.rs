@@ -51,6 +51,7 @@ const COMMANDS: [Usage; 8] = [
                   --diagnosis   Only the card \"Why is it down?\" and the test of a design\n  \
                   --entrances   Only the bytes and seconds until each entrance is usable\n  \
                   --grading     Only grading 300 students, with and without a design challenge\n  \
+                  --incidents   Only the time to open an incident\n  \
                   --idle        Only the main thread's work while nothing happens\n  \
                   --keys        Only adding keys, and frames and memory with them\n  \
                   --requests    Only the view Requests\n  \

@@ -110,6 +110,7 @@ macro_rules! with_view_parts {
             diagnosis: Option<view::diagnosis::DiagnosisView>,
             lesson_controls: Option<view::lesson_controls::LessonControlsView>,
             lesson_input: Option<view::lesson_input::LessonInputView>,
+            incident: Option<view::incident::IncidentView>,
             learn: Option<view::learn::LearnView>,
             challenges: Option<view::challenges::ChallengesView>,
             design: Option<view::design::DesignView>,

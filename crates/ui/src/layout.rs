@@ -5,6 +5,7 @@ mod body;
 mod card;
 mod figure;
 mod header;
+mod incident;
 mod presentation;
 mod step;
 
@@ -93,11 +94,39 @@ pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html 
     if parts.screen.is_figure {
         return html! { <figure::FigureScreen parts={parts.clone()} action_count={props.action_count} refs={props.refs.clone()} /> };
     }
-    let (lang, navigation) = (parts.outline.lang, &parts.navigation);
-    let class = classes!(
+    let lang = parts.outline.lang;
+    let class = match &*parts.incident {
+        Some(it) => classes!(incident::classes(it), option_classes(*parts.screen)),
+        None => screen_classes(parts),
+    };
+    let is_notice_on_card = parts.main_card.iter().any(|it| it.kind == CardKind::Refusal);
+    html! {
+        <div {class} onpointermove={Callback::from(term::record_pointer_position)}>
+            // A link and not a button, so that a space typed by accident does not activate it.
+            <a class="skip to-step" href={if body::shows_step(parts) { "#next-step" } else { "#card" }} onclick={focus_next_step}>{ word(lang, "shell-to-step") }</a>
+            <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
+            { header::view(parts, dispatch) }
+            if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} /> }
+            if parts.incident.is_some() {
+                <incident::Incident parts={parts.clone()} refs={props.refs.clone()} />
+            } else if !presentation::has_text_slide(parts) {
+                { body::view(props) }
+            }
+            if !is_notice_on_card { <Notice notice={&parts.notice} {lang} /> }
+            { dialog(props) }
+            if let Some(opening) = &*parts.opening {
+                <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} />
+            }
+            if let Some(question) = &*parts.grade_changes { <GradeChangesDialog question={question.clone()} {lang} /> }
+        </div>
+    }
+}
+
+fn screen_classes(parts: &Parts) -> Classes {
+    classes!(
         classes(&parts.outline),
         option_classes(*parts.screen),
-        layout_classes(navigation),
+        layout_classes(&parts.navigation),
         match parts.bar.placement {
             PanelPlacement::Column => "",
             PanelPlacement::Collapsed => "no-column collapsed",
@@ -110,24 +139,7 @@ pub(super) fn layout(props: &ScreenProps, dispatch: &Callback<Message>) -> Html 
             .filter(|_| body::shows_step(parts))
             .map(|it| step::classes(parts, it)),
         parts.diagram.is_some().then_some("has-diagram")
-    );
-    let is_notice_on_card = parts.main_card.iter().any(|it| it.kind == CardKind::Refusal);
-    html! {
-        <div {class} onpointermove={Callback::from(term::record_pointer_position)}>
-            // A link and not a button, so that a space typed by accident does not activate it.
-            <a class="skip to-step" href={if body::shows_step(parts) { "#next-step" } else { "#card" }} onclick={focus_next_step}>{ word(lang, "shell-to-step") }</a>
-            <a class="skip" href="#stage">{ word(lang, "skip-to-stage") }</a>
-            { header::view(parts, dispatch) }
-            if parts.presentation.is_some() { <presentation::Presentation parts={parts.clone()} /> }
-            if !presentation::has_text_slide(parts) { { body::view(props) } }
-            if !is_notice_on_card { <Notice notice={&parts.notice} {lang} /> }
-            { dialog(props) }
-            if let Some(opening) = &*parts.opening {
-                <OpeningDialog key={opening.title.clone()} opening={opening.clone()} {lang} />
-            }
-            if let Some(question) = &*parts.grade_changes { <GradeChangesDialog question={question.clone()} {lang} /> }
-        </div>
-    }
+    )
 }
 
 fn has_board(parts: &Parts) -> bool {

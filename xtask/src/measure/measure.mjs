@@ -12,6 +12,7 @@ import { design } from './design.mjs';
 import { diagnosis } from './diagnosis.mjs';
 import { entrances, phonePage } from './entrances.mjs';
 import { grading } from './grading.mjs';
+import { incidents } from './incidents.mjs';
 import { keys } from './keys.mjs';
 import { scale } from './scale.mjs';
 import { requests, topics } from './topics.mjs';
@@ -263,9 +264,14 @@ function scaleRound(line) {
   return scale(returningPage, line.address);
 }
 
+/** @param {{ address: string }} line the served page */
+async function incidentsRound(line) {
+  return incidents(await returningPage(), line.address);
+}
+
 const entrancesRound = (line) => entrances(browser, line.site);
 
-const parts = { '--entrances': entrancesRound, '--diagnosis': diagnosisRound, '--grading': gradingRound, '--idle': idleRound, '--keys': keysRound, '--requests': requestsRound, '--scale': scaleRound };
+const parts = { '--entrances': entrancesRound, '--diagnosis': diagnosisRound, '--grading': gradingRound, '--idle': idleRound, '--incidents': incidentsRound, '--keys': keysRound, '--requests': requestsRound, '--scale': scaleRound };
 const measure = Object.entries(parts).find(([option]) => process.argv.includes(option))?.[1] ?? round;
 await Promise.all(folders.map(precompress));
 const lines = await Promise.all(folders.map((one) => startServer({ site: siteIn(one) })));

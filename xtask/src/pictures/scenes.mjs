@@ -108,6 +108,14 @@ export const SCENES = {
     return screenshot(page);
   },
 
+  async 'incident.png'(page) {
+    await page.setViewportSize(LAPTOP);
+    await page.goto(`${address}?incident=4821`);
+    await page.getByRole('button', { name: 'cluster nodes' }).click();
+    await page.locator('.panel-con').getByText('myself').waitFor();
+    return screenshot(page);
+  },
+
   async 'teach.png'(page) {
     await page.setViewportSize(DIALOG);
     await page.goto(`${address}?teachers`);
@@ -134,7 +142,7 @@ export const SCENES = {
 };
 
 // pictures.mjs takes these again in a Korean browser, for the Korean guides.
-for (const name of ['course', 'challenge', 'failover', 'teach', 'gradebook']) {
+for (const name of ['course', 'challenge', 'incident', 'failover', 'teach', 'gradebook']) {
   SCENES[`${name}.ko.png`] = SCENES[`${name}.png`];
 }
 

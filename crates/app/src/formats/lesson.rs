@@ -10,6 +10,14 @@ use slotlab_what_if::analysis::failure_test::FailureSpec;
 use slotlab_what_if::checks::Expression;
 use slotlab_what_if::design::DesignSpec;
 
+/// A command of an incident's shortest diagnosis.
+#[derive(Clone, PartialEq, Debug)]
+pub(crate) struct Evidence {
+    pub(crate) command: String,
+    /// The lines of its output that contain all these words are marked.
+    pub(crate) words: Vec<String>,
+}
+
 /// The `lab` of a lesson that starts without containers.
 pub(super) const EMPTY_LAB: &str = "empty";
 
@@ -148,6 +156,10 @@ pub struct Part {
     pub(crate) score: Option<Score>,
     /// Explanations, each shown while its check holds.
     pub(crate) mistakes: Vec<Mistake>,
+    /// The shortest diagnosis of an incident.
+    pub(crate) evidence: Vec<Evidence>,
+    /// An incident's symptom, command, evidence and repair.
+    pub(crate) runbook: Option<Vec<String>>,
     pub(crate) view: PartView,
     /// The view once the prediction runs or the exercise is solved.
     pub(crate) answered_view: PartView,

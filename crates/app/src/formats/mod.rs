@@ -25,6 +25,7 @@ pub(crate) mod feedback_link;
 mod fill;
 pub mod hand_in;
 pub mod handout;
+pub(crate) mod incident;
 mod individual;
 pub(crate) mod input;
 mod labs;

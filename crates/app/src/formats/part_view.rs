@@ -183,6 +183,8 @@ pub(crate) struct PartView {
     pub(crate) picture: Option<LessonPicture>,
     /// Whether the ring behaves as in the playground: nodes follow their roles, and the lesson adds no names or votes.
     pub(crate) has_data: bool,
+    /// Whether the console takes the place of the picture until the task is over.
+    pub(crate) is_incident: bool,
     pub(crate) followed_key: Option<String>,
     /// The keys that are named on the ring.
     pub(crate) keys: Vec<String>,
@@ -293,7 +295,8 @@ impl PartView {
         match name {
             "view" => {
                 (self.kind, self.picture) = picture(line, value)?;
-                self.has_data = value == "data";
+                self.is_incident = value == "incident";
+                self.has_data = value == "data" || self.is_incident;
             }
             "follow" => self.followed_key = Some(value.to_owned()).filter(|key| !key.is_empty()),
             "keys" => self.keys = list(value).map(str::to_owned).collect(),
@@ -403,7 +406,7 @@ fn list(value: &str) -> impl Iterator<Item = &str> {
 
 fn picture(line: usize, value: &str) -> Result<(StageKind, Option<LessonPicture>), LessonError> {
     match value {
-        "data" => Ok((StageKind::Ring, None)),
+        "data" | "incident" => Ok((StageKind::Ring, None)),
         "hash" => Ok((StageKind::Ring, Some(LessonPicture::Hash))),
         "memory" => Ok((StageKind::Ring, Some(LessonPicture::Memory))),
         "create" => Ok((StageKind::Ring, Some(LessonPicture::Create))),
@@ -411,7 +414,7 @@ fn picture(line: usize, value: &str) -> Result<(StageKind, Option<LessonPicture>
             let names = StageKind::ALL
                 .iter()
                 .map(|kind| kind.name())
-                .chain(["data", "hash", "create", "memory"]);
+                .chain(["data", "hash", "create", "memory", "incident"]);
             LessonError::unknown(line, "wrong-view", value, names)
         }),
     }
@@ -468,6 +471,10 @@ pub(super) fn set_views(
         }
         (part.view, part.answered_view) = (unanswered.unwrap_or_else(|| view.clone()), view);
         part.hide_answers();
+        if part.view.is_incident {
+            part.view.set_controls(part.line, "prompt")?;
+            part.answered_view.set_controls(part.line, "timeline views")?;
+        }
     }
     Ok(())
 }

@@ -21,6 +21,20 @@ const TOLERANCE_US: u64 = 50_000;
 /// The answer that stands for an empty text, such as the owner of an unassigned slot.
 const NONE: &str = "none";
 
+/// The answers that `choices: causes` offers. Hand-ins store these names.
+const CAUSES: [&str; 10] = [
+    "hot-hash-tag",
+    "full-master",
+    "unassigned-slot",
+    "open-slot",
+    "lost-shard",
+    "lost-majority",
+    "frozen-master",
+    "blocked-bus-port",
+    "wrong-address",
+    "stale-slot-map",
+];
+
 /// A graded question.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
@@ -31,6 +45,8 @@ pub struct TypedQuestion {
     pub value: Expression,
     /// The answers to choose from; empty if the answer is typed freely.
     pub choices: Vec<String>,
+    /// Whether its choices are the causes of incidents, which the page translates.
+    pub(crate) asks_for_cause: bool,
     /// How many answers count in assigned work.
     pub tries: usize,
     /// Its line in the file.
@@ -49,7 +65,10 @@ pub(super) fn parse(
         if let Some(question) = text.strip_prefix("- ") {
             let (text, value) = split_at_arrow(question).ok_or(error("wrong-question-line"))?;
             let (text, value) = (text.trim().to_owned(), Expression::read_value(value, line)?);
-            questions.push(TypedQuestion { text, value, choices: Vec::new(), tries, line });
+            let (choices, asks_for_cause) = (Vec::new(), false);
+            questions.push(TypedQuestion { text, value, choices, asks_for_cause, tries, line });
+        } else if let ("choices: causes", Some(last)) = (text, questions.last_mut()) {
+            (last.choices, last.asks_for_cause) = (CAUSES.map(str::to_owned).into(), true);
         } else if let (Some(choice), Some(last)) = (text.strip_prefix("* "), questions.last_mut()) {
             let choice = choice.trim().trim_matches('`').to_owned();
             if !last.choices.contains(&choice) {
@@ -101,6 +120,14 @@ pub enum ExpectedAnswer {
 }
 
 impl TypedQuestion {
+    /// The right answer, if the file states it as a text.
+    pub(crate) fn literal_answer(&self) -> Option<&str> {
+        match &self.value {
+            Expression::Literal(CheckValue::Text(text)) => Some(text),
+            _ => None,
+        }
+    }
+
     /// The right answer, given the value of the question's expression.
     pub(crate) fn expected(&self, value: CheckValue) -> ExpectedAnswer {
         match (&self.value, value) {

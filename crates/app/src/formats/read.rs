@@ -12,7 +12,7 @@ use super::tasks::{check, check_values, mistakes, predict, why};
 use super::values::{SAMPLE, definitions, substitute};
 use super::whitespace::{trimmed, with_plain_spaces};
 use super::{CHAPTERS, ContentBlock, Exercise, Lesson, Part, Task};
-use super::{design_blocks, input, labs, question};
+use super::{design_blocks, incident, input, labs, question};
 use slotlab_client_tools::compose::labs::LABS;
 use slotlab_common::model::Profile;
 use slotlab_engine::timeline::{Recording, RecordingError};
@@ -20,10 +20,10 @@ use slotlab_what_if::checks::error::LessonError;
 use slotlab_what_if::checks::expression::Expression;
 
 /// The names of the fenced blocks.
-const BLOCK_NAMES: [&str; 20] = [
+const BLOCK_NAMES: [&str; 22] = [
     "begin", "do", "output", "predict", "check", "hint", "solution", "wrong", "why", "view",
     "values", "answer", "score", "mistake", "input", "design", "failures", "rule", "command",
-    "details",
+    "details", "evidence", "runbook",
 ];
 /// The names of the front matter fields.
 const FRONT_MATTER_FIELDS: [&str; 16] = [
@@ -288,6 +288,10 @@ fn set_detail(
         ("details", _) => {
             lines.iter().try_for_each(|(line, text)| check_values(text, *line))?;
             part.details.extend(lines.iter().map(|it| it.1.trim().to_owned()));
+        }
+        ("evidence", _) => part.evidence.extend(incident::evidence(lines)?),
+        ("runbook", _) => {
+            set_once(&mut part.runbook, line, name, || incident::runbook(line, lines))?
         }
         ("input", _) => set_once(&mut part.input, line, name, || input::parse(line, lines))?,
         ("design", _) => {

@@ -19,6 +19,8 @@ pub(crate) enum Destination {
     CourseAddress(String),
     /// The values of `lesson=` and `step=`.
     LessonAddress(String, Option<String>),
+    /// The value of `incident=`; empty for the next incident.
+    IncidentAddress(String),
     Screen(ChallengeScreen),
     /// `?present`: the last presentation, where it was left.
     Presentation,
@@ -32,6 +34,7 @@ pub(crate) enum ChallengeScreen {
     Ending,
     /// The challenge link that this tab opened last.
     Received,
+    Runbook,
 }
 
 impl ChallengeScreen {
@@ -39,6 +42,7 @@ impl ChallengeScreen {
         match self {
             ChallengeScreen::List => "?challenges",
             ChallengeScreen::Ending => "?course=end",
+            ChallengeScreen::Runbook => "?runbook",
             ChallengeScreen::Received => "?challenges=shared",
         }
     }

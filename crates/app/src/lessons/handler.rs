@@ -111,7 +111,7 @@ impl LessonHandler<'_> {
             Task::Exercise(_) => PartPhase::Working,
         };
         (at.solved_try, at.mistakes, at.design) = (None, Vec::new(), None);
-        (at.test_mistakes, at.result) = (Vec::new(), None);
+        (at.test_mistakes, at.result, at.debrief) = (Vec::new(), None, None);
         let is_over_budget = self.lesson_state().is_over_budget();
         let at = self.lessons.active.as_mut()?;
         at.starts_over_budget = is_over_budget;

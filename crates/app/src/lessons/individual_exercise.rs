@@ -9,7 +9,8 @@ use slotlab_what_if::checks::LessonError;
 /// The student's name and the variant from which the values are derived.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) struct ValueSource {
-    name: String,
+    /// For a built-in incident outside an assignment, its number.
+    pub(crate) name: String,
     variant: String,
 }
 
@@ -28,6 +29,9 @@ impl Lessons {
         }
         let (name, variant) = match (attempt, self.progress.of(id)) {
             (Some(attempt), _) => (attempt.hand_in.name.clone(), attempt.log.value_seed()),
+            (None, _) if let Some(number) = self.number_to_start(id).filter(|_| !is_presented) => {
+                (number.to_string(), String::new())
+            }
             (None, Some(progress)) if !is_presented => (progress.date.to_string(), SAMPLE.1.into()),
             (None, _) => (SAMPLE.0.into(), SAMPLE.1.into()),
         };

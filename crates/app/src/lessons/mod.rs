@@ -15,12 +15,14 @@ pub(crate) mod attempt;
 pub(crate) mod bookmark;
 pub(crate) mod controls;
 pub(crate) mod course_progress;
+pub(crate) mod debrief;
 pub(crate) mod design;
 pub(crate) mod drafts;
 pub mod drill;
 pub mod first_steps;
 pub(crate) mod gradable;
 pub(crate) mod handler;
+mod incident;
 mod individual_exercise;
 pub(crate) mod input;
 pub mod lab_tours;
@@ -90,6 +92,8 @@ pub struct Lessons {
     pub active: Option<ActiveLesson>,
     /// The open lesson instantiated with the learner's own values, if it is an individual exercise.
     pub(crate) instantiated: Option<Lesson>,
+    /// The number of the incident that is about to start.
+    pub(crate) requested_incident: Option<u64>,
     pub(crate) screen: screen::ScreenState,
     pub(crate) presentation: Option<Box<presentation::Presentation>>,
     /// The class or assignment that was presented last in this browser.
@@ -167,6 +171,9 @@ pub struct ActiveLesson {
     /// The values for the part's explanation, frozen once a part with a rule or a score is done.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) result: Option<output::ResultValues>,
+    /// Present once an incident is solved or given up.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) debrief: Option<Box<debrief::Debrief>>,
     /// Whether the task is to bring the score down to its budget.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) starts_over_budget: bool,
@@ -385,6 +392,7 @@ impl ActiveLesson {
             best: BTreeMap::new(),
             solved_try: None,
             result: None,
+            debrief: None,
             starts_over_budget: false,
             mistakes: Vec::new(),
             inputs: BTreeMap::new(),

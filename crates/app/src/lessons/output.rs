@@ -71,17 +71,19 @@ impl LessonState<'_> {
     }
 
     /// The value of an expression. `None` if it cannot be evaluated, and `Some(None)` if its value is unknown.
-    fn evaluate(self, when: ValuesAt, source: &str) -> Option<Option<CheckValue>> {
+    pub(crate) fn evaluate(self, when: ValuesAt, source: &str) -> Option<Option<CheckValue>> {
         let expression = Expression::read_value(source, 0).ok()?;
         self.with_check_context_at(when, |context| {
             (!expression.is_unknown(context)).then(|| expression.value(context))
         })
     }
 
-    /// Evaluates the values in the part's explanation. `None` for a part without a rule or score, whose explanation
+    /// Evaluates the values in the part's explanation. `None` for a part without a rule, score or debrief, whose explanation
     /// stays live.
     fn result_values(self) -> Option<ResultValues> {
-        let part = self.part().filter(|it| it.rule.is_some() || it.score.is_some())?;
+        let part = self
+            .part()
+            .filter(|it| it.rule.is_some() || it.score.is_some() || it.view.is_incident)?;
         let paragraphs = part
             .after_task
             .iter()

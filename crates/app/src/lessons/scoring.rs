@@ -98,7 +98,11 @@ impl<'a> LessonState<'a> {
     fn mistakes_at_cursor(self) -> Vec<usize> {
         let is_open =
             self.is_scored() || self.lessons.active.iter().any(|at| at.phase == PartPhase::Working);
-        let Some(part) = self.part().filter(|it| is_open && !it.mistakes.is_empty()) else {
+        // In an incident they would name the cause.
+        let may_tell =
+            || !self.lessons.hides_cause() || self.questions().iter().all(|it| it.is_right);
+        let Some(part) = self.part().filter(|it| is_open && !it.mistakes.is_empty() && may_tell())
+        else {
             return Vec::new();
         };
         let indexes = 0..part.mistakes.len();

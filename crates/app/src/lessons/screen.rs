@@ -54,6 +54,7 @@ impl Lessons {
     pub(crate) fn pace(&self) -> Option<Pace> {
         let (at, view) = (self.active.as_ref()?, self.part_view()?);
         Some(match (at.phase, view.pace) {
+            _ if self.is_in_incident() => Pace::Fast,
             (PartPhase::Solved, _) if !view.offers_all() => Pace::Fast,
             (PartPhase::Working, _) if self.has_changed_replay() => Pace::Fast,
             (_, Some(pace)) => pace,
@@ -88,6 +89,7 @@ impl Lessons {
     pub(crate) fn withholds_explanations(&self) -> bool {
         let Some((lesson, at)) = self.open_lesson() else { return self.active.is_some() };
         self.hides_replicas()
+            || self.hides_cause()
             || self.awaits_answer()
             || self.has_graded_questions()
             || lesson.parts.get(at.part).is_none_or(|it| matches!(it.task, Task::Predict(_)))

@@ -82,6 +82,7 @@ impl Session {
             fallback_node: self.console.fallback_node,
             line_editor: &self.console.line_editor,
             in_lesson: self.lessons.active.is_some(),
+            hides_cause: self.lessons.hides_cause(),
         }
     }
 
@@ -97,6 +98,7 @@ impl Session {
             cleared_until: &mut self.console.cleared_until,
             tips: &mut self.console.tips,
             in_lesson: self.lessons.active.is_some(),
+            hides_cause: self.lessons.hides_cause(),
             cx: context!(self),
         }
     }

@@ -77,6 +77,12 @@ fn limit_to_step(options: &mut ScreenOptions, session: &Session, part: &PartView
     options.has_log = part.offers_all();
     options.has_node_menu = part.offers(Control::Nodes);
     options.has_slot_handles = part.offers(Control::Slots);
+    if lesson_state.is_in_incident() {
+        options.hides_cause = lesson_state.hides_cause();
+        (options.has_status, options.has_undo) = (!options.hides_cause, false);
+        options.has_clock &= !options.hides_cause;
+        options.has_prompt = options.hides_cause;
+    }
 }
 
 /// Whether a message would take a student out of the homework, to where the hosting page stores nothing.

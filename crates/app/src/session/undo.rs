@@ -64,6 +64,7 @@ impl Session {
         // The first action starts playback.
         self.playback.play_if(std::mem::take(&mut self.simulation.awaits_first_action));
         crate::learning::flow::controls::pause_after_fault(self, &mark);
+        crate::learning::flow::incident::show_reply(self, &mark);
         // Save a link to the run, so that `www/broken.js` can find it if the page crashes. An embed keeps no notes.
         if self.embed.article.is_none() {
             let value = self.bug_report_link();

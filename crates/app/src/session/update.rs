@@ -2,7 +2,9 @@
 
 use super::{bar, card, diagnosis, failures, figure, history, keys, nodes, pins, replay};
 use crate::Session;
-use crate::learning::flow::{challenges, controls, design, feedback, input as lesson_input};
+use crate::learning::flow::{
+    challenges, controls, design, feedback, incident, input as lesson_input,
+};
 use crate::simulation::run::branch_switch::RunMark;
 use slotlab_ui_protocol::messages::{Message, OperationMessage, PlaybackMessage};
 use slotlab_ui_protocol::view::navigation::SideTab;
@@ -20,7 +22,7 @@ impl Session {
     /// Handles a message, and records it for Undo and the browser's history.
     pub fn update(&mut self, msg: impl Into<Message>) {
         let msg = msg.into();
-        if !super::screen::leaves_hosted_work(self, &msg) {
+        if !super::screen::leaves_hosted_work(self, &msg) && !incident::reveals_cause(self, &msg) {
             history::record(self, msg, Session::handle);
         }
     }
@@ -94,6 +96,7 @@ impl Session {
 
         // The lesson, and then what depends on its open part.
         self.sync_lessons();
+        incident::sync(self);
         controls::sync(self);
         pins::sync(self);
         lesson_input::sync(self);

@@ -1,7 +1,7 @@
 //! Tests an exercise file by running it as many different students, as `slotlab test` does.
 //!
 //! Each task must be unsolved at the start, after waiting and after its `wrong` block, and solved by its solution,
-//! at par and without a mistake. The nodes, hosts and zones that it names must exist.
+//! at par and without a mistake. An incident may be solved by waiting, if that is its solution. The nodes, hosts and zones that it names must exist.
 //! In an individual exercise, each student also tries another's answers.
 
 mod blocks;
@@ -111,6 +111,7 @@ fn verify_student(
                 for name in controls::missing(part, exercise) {
                     report.warn(run.finding(Problem::NoControl(name)));
                 }
+                problems.extend(run.unmarked_evidence().into_iter().map(Problem::NoEvidence));
                 names::allow_next_node(run, exercise);
                 problems.extend(verify_start(run, exercise));
                 problems.extend(verify_solution(run, exercise));
@@ -145,14 +146,16 @@ fn verify_start(run: &mut ExerciseRun, exercise: &Exercise) -> Option<Problem> {
     }
     let span =
         exercise.solution.iter().map(run::duration).fold(EXTRA_WAIT_MICROS, u64::saturating_add);
-    let wait = [LessonLine::Wait(span)];
+    let (wait, is_incident) = ([LessonLine::Wait(span)], run.is_incident());
     let mut try_lines = |lines: &[LessonLine], problem| {
         let result = run.play(&[lines, &wait].concat());
         run.restart();
         result
             .map_or_else(|it| Some(Problem::Line("wrong", it)), |is_met| is_met.then_some(problem))
     };
-    let waiting = try_lines(&[], Problem::SolvedByWaiting);
+    let is_wait = |it: &LessonLine| matches!(it, LessonLine::Wait(_));
+    let may_wait = is_incident && exercise.solution.iter().all(is_wait);
+    let waiting = if may_wait { None } else { try_lines(&[], Problem::SolvedByWaiting) };
     if waiting.is_some() || exercise.wrong_solution.is_empty() {
         return waiting;
     }

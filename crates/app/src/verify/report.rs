@@ -46,6 +46,8 @@ pub(super) enum Problem {
     Line(&'static str, String),
     /// A command of a `begin` block that failed.
     FailedCommand(String),
+    /// The output of this `evidence` command has no line to mark.
+    NoEvidence(String),
     ShellRandom,
     UnknownSlot(i64),
     /// The line and id of a link to a term that is not in the glossary.
@@ -138,6 +140,7 @@ impl ExerciseFinding {
             Problem::Line(block, _) => find(&[&format!("```{block}")]),
             Problem::FailedCommand(command) => find(&[&format!("$ {command}"), "```begin"]),
             Problem::UnknownSlot(slot) => find(&[&format!("({slot}"), "```check"]),
+            Problem::NoEvidence(command) => find(&[&format!("$ {command} =>"), "```evidence"]),
             Problem::ShellRandom => find(&["$RANDOM"]),
             Problem::UnknownName(_, name, _) => find(&[&format!("\"{name}\""), name]),
             Problem::IgnoredDeadline(_) => find(&[") within"]),
@@ -169,6 +172,7 @@ impl ExerciseFinding {
             Problem::FailedCommand(command) => localize("verify-failed-command", command),
             Problem::UnknownSlot(slot) => localize("verify-unknown-slot", &slot.to_string()),
             Problem::UnknownTerm(_, id) => localize("verify-unknown-term", id),
+            Problem::NoEvidence(command) => localize("verify-no-evidence", command),
             Problem::ShellRandom => localize("verify-shell-random", ""),
             Problem::UnknownName(kind, name, known) => {
                 let known = if known.is_empty() { "-" } else { known };

@@ -6,6 +6,7 @@ use crate::api::sleep_us;
 use crate::formats::condition::Condition;
 use crate::formats::{CUSTOM_ID, Exercise, HandIn, Lesson, TEST_LINE, Task};
 use crate::labs::store::LabStore;
+use crate::learning::flow::evidence;
 use crate::lessons::{PartPhase, StudentAttempt};
 use crate::simulation::console::failure::{Failure, failures};
 use slotlab_common::i18n::Lang;
@@ -244,6 +245,19 @@ impl ExerciseRun {
             Task::Exercise(exercise) => Some(exercise),
             Task::Read | Task::Predict(_) => None,
         }
+    }
+
+    pub(super) fn is_incident(&self) -> bool {
+        self.session.lessons.is_in_incident()
+    }
+
+    /// The `evidence` commands of the open part whose output has no line to mark.
+    pub(super) fn unmarked_evidence(&self) -> Vec<String> {
+        let commands = &self.lesson.parts[self.part].evidence;
+        let outputs =
+            if commands.is_empty() { Vec::new() } else { evidence::outputs(&self.session) };
+        let unmarked = commands.iter().zip(outputs).filter(|it| it.1.iter().all(|line| !line.1));
+        unmarked.map(|it| it.0.command.clone()).collect()
     }
 
     pub(super) fn is_individual(&self) -> bool {

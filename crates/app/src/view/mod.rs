@@ -110,6 +110,7 @@ pub fn of(session: &Session) -> View {
         caption: caption::draw(session),
         transport: buttons::draw(session),
         lesson_part: lesson_panel::draw(session),
+        incident: crate::lessons::view::incident::draw(session),
         learn: page::view::draw(session),
         drill: drill::draw(session),
         offer: hand_in::offer(session),

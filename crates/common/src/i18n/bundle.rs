@@ -23,7 +23,8 @@ macro_rules! files {
             "later/answers" "later/roster" "later/feedback"
             "later/rehearsal" "later/check"
             "later/score" "later/design" "later/design-test" "later/inputs" "later/challenges" "later/lesson-controls"
-            "later/submitters" "later/points" "later/class-plan" "later/presentation" "later/scorm")
+            "later/submitters" "later/points" "later/class-plan" "later/presentation" "later/scorm"
+            "later/incidents")
     };
     ($tag:literal: $($name:literal)*) => {
         concat!($(include_str!(concat!(

@@ -17,4 +17,8 @@ pub enum CourseMessage {
     Challenges,
     /// To the course's end, with the learner's design and mistakes.
     Ending,
+    /// To a new incident.
+    NextIncident,
+    /// To the runbook of the solved incidents.
+    Runbook,
 }

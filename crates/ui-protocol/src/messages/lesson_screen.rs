@@ -9,6 +9,8 @@ pub enum LessonScreenMessage {
     SelectAnswer(usize),
     /// Plays the prediction's run again.
     Replay,
+    /// Ends the open incident unsolved, and shows its debrief.
+    GiveUp,
     /// Copies this moment into a new lab and opens it.
     OpenInPlayground,
     /// Returns from that lab to the lesson.

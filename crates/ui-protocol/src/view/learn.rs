@@ -2,6 +2,7 @@
 
 use super::button::Button;
 use super::design::SavedDesignView;
+use super::incident::{OnCallView, RunbookView};
 use crate::messages::Message;
 use crate::view::rich::Rich;
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,10 @@ pub struct LearnView {
     pub search_results: Option<Vec<LearnLink>>,
     /// Present at the course's end.
     pub ending: Option<Box<CourseEnding>>,
+    /// The section about incidents, once the lessons are loaded.
+    pub on_call: Option<OnCallView>,
+    /// The runbook, while it takes the place of the chapters.
+    pub runbook: Option<RunbookView>,
     /// Whether the chapters have only their challenges, each with its summary and score.
     pub shows_challenges: bool,
     /// The chapters to list, in the course's order.

@@ -182,6 +182,8 @@ pub enum BlockView {
     Commands(Vec<(String, Option<Message>)>),
     /// Program output.
     Output(Vec<String>),
+    /// Program output, in which the lines with `true` are marked.
+    MarkedOutput(Vec<(String, bool)>),
     /// A question about the cause.
     FollowUp {
         /** The question. */

@@ -39,6 +39,7 @@ pub mod gradebook;
 pub mod grades;
 pub mod hashing;
 pub mod hints;
+pub mod incident;
 pub mod inspector;
 pub mod key_layout;
 pub mod keymap;

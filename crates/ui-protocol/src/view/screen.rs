@@ -52,6 +52,8 @@ pub struct ScreenOptions {
     pub is_saved: bool,
     /// Whether a step is open that the learner has chosen from the Learn page, or could have.
     pub is_self_study: bool,
+    /// Whether an incident is open whose cause is hidden, so that the console takes the place of the picture.
+    pub hides_cause: bool,
     /// Whether the screen is in a frame of another page.
     pub is_framed: bool,
     /// Whether the screen is only the picture, a caption and the author's buttons.
@@ -86,6 +88,7 @@ impl ScreenOptions {
             has_start_over: false,
             is_saved: article.is_none(),
             is_self_study: false,
+            hides_cause: false,
             is_framed: article.is_some(),
             is_figure: false,
         }

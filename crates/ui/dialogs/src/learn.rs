@@ -1,6 +1,7 @@
 //! The Learn page. It covers the screen, and prints as a summary of the rules.
 
 mod chapter;
+mod on_call;
 pub(crate) mod practice;
 
 use crate::challenge_link::{ReceivedDialog, ShareChallengeDialog};
@@ -52,7 +53,8 @@ pub fn LearnPage(props: &LearnPageProps) -> Html {
     let lang = *lang;
     let (title, search) = (use_node_ref(), use_node_ref());
     let dialog = challenges.iter().find_map(|it| it.dialog.clone());
-    let part = learn.as_ref().map(|it| (it.shows_challenges, it.ending.is_some()));
+    let part =
+        learn.as_ref().map(|it| (it.shows_challenges, it.ending.is_some(), it.runbook.is_some()));
     use_effect_with((title.clone(), part, props.practice.is_some(), dialog.is_some()), |it| {
         focus_element(it.0.cast())
     });
@@ -127,6 +129,7 @@ fn heading(
     let id = match practice {
         Some(_) => "drill-title",
         None if view.shows_challenges => "challenges-title",
+        None if view.runbook.is_some() => "incident-runbook",
         None => "learn-title",
     };
     let oninput = dispatch
@@ -135,8 +138,8 @@ fn heading(
     html! {
         <div class="learn-top">
             <h2 id="learn-title" tabindex="-1" ref={title}>{ word(*lang, id) }</h2>
-            <p class="learn-summary">if practice.is_none() { { &view.summary } }</p>
-            if practice.is_some() || view.shows_challenges {
+            <p class="learn-summary">if practice.is_none() && view.runbook.is_none() { { &view.summary } }</p>
+            if practice.is_some() || view.shows_challenges || view.runbook.is_some() {
                 { button(props, "learn-all", "btn to-chapters", Message::Challenges(ChallengesMessage::Outline)) }
             } else {
                 <input id="learn-search" type="search" ref={search} value={view.search.clone()} {oninput} autocomplete="off" aria-label={label.clone()} placeholder={label} />
@@ -156,6 +159,12 @@ fn content(props: &LearnPageProps, view: &LearnView, dispatch: &Callback<Message
     if let Some(found) = &view.search_results {
         return html! { <div class="learn-found">{ chapter::list(found, *lang, dispatch) }</div> };
     }
+    let section = view.on_call.as_ref().filter(|_| !view.shows_challenges).map(on_call::section);
+    if let Some(runbook) = &view.runbook {
+        return html! { <>{ section }{ on_call::runbook(runbook) }</> };
+    }
+    let comes_first = view.on_call.iter().any(|it| it.comes_first);
+    let (above, below) = if comes_first { (section, None) } else { (None, section) };
     let chapters = view
         .chapters
         .iter()
@@ -164,18 +173,20 @@ fn content(props: &LearnPageProps, view: &LearnView, dispatch: &Callback<Message
     html! {
         <>
             if let Some(it) = &view.ending { { ending(props, it) } }
+            { above }
             <div class="learn-chapters">
                 for (index, it) in chapters {
                     <Chapter key={index} {index} chapter={it.clone()} shows_challenges={view.shows_challenges} lang={*lang} />
                 }
             </div>
+            { below }
         </>
     }
 }
 
 fn ending(props: &LearnPageProps, ending: &CourseEnding) -> Html {
     html! {
-        <div class="course-ending">
+        <div class="learn-banner course-ending">
             <div>
                 <h3>{ &ending.title }</h3>
                 <p>{ &ending.text }</p>
@@ -192,12 +203,13 @@ fn ending(props: &LearnPageProps, ending: &CourseEnding) -> Html {
 
 fn footer(props: &LearnPageProps, view: &LearnView) -> Html {
     let LearnPageProps { practice, lang, .. } = props;
+    let print = if view.runbook.is_some() { "incident-runbook-print" } else { "learn-print" };
     html! {
         <p class="row-of learn-footer">
             if !view.shows_challenges { { button(props, "challenges-all", "btn to-challenges", Message::Course(CourseMessage::Challenges)) } }
             if practice.is_none() { { button(props, "drill-open", "btn", Message::Drill(DrillMessage::Begin(None))) } }
             if practice.is_none() && !view.shows_challenges && view.search_results.is_none() {
-                <button class="btn" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ word(*lang, "learn-print") }</button>
+                <button class="btn" onclick={|_| _ = web_sys::window().map(|it| it.print())}>{ word(*lang, print) }</button>
             }
             { button(props, "map-save", "btn", Message::Lessons(LessonsMessage::SaveProgress)) }
             <ChooseFiles label={word(*lang, "map-load")} accept=".json,application/json" />

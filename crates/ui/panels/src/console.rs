@@ -129,15 +129,17 @@ fn PanelView(ConsoleViewProps { console, screen, lang }: &ConsoleViewProps) -> H
     };
     html! {
         <div class="panel-con" ref={panel}>
-            <Splitter height={console.height} max_height={console.max_height} lang={*lang} />
-            <div class="tabs">
-                <ConsoleTabs open={Some(console.tab)} screen={*screen} lang={*lang} />
-                <span class="grow" />
-                if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, &dispatch) } }
-                if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, &dispatch) } }
-                <button class="ib" aria-label={say("shell-close")} title={say("shell-close")}
-                    onclick={dispatch.reform(|_| Message::Page(PageMessage::TogglePanel(Panel::Console)))}><IconView icon={Icon::Cross} /></button>
-            </div>
+            if !screen.hides_cause {
+                <Splitter height={console.height} max_height={console.max_height} lang={*lang} />
+                <div class="tabs">
+                    <ConsoleTabs open={Some(console.tab)} screen={*screen} lang={*lang} />
+                    <span class="grow" />
+                    if console.tab == ConsoleTab::Cli { { cli_toolbar(console, *lang, &dispatch) } }
+                    if console.tab == ConsoleTab::Compose { { compose_toolbar(console, *lang, &dispatch) } }
+                    <button class="ib" aria-label={say("shell-close")} title={say("shell-close")}
+                        onclick={dispatch.reform(|_| Message::Page(PageMessage::TogglePanel(Panel::Console)))}><IconView icon={Icon::Cross} /></button>
+                </div>
+            }
             <div class="body" ref={body} role="tabpanel" tabindex="0" aria-label={say("console")} onscroll={scrolled} onkeydown={read}>
                 <Lines console={console.clone()} {on_seek} />
                 if console.lines.is_empty() { <p class="none">{ say(empty_text_id(console.tab)) }</p> }

@@ -65,7 +65,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 if options.has_site_links {
                     { link("to-lessons", Icon::Book, "lesson-title", Dialog::Lessons) }
                     { action.clone().unwrap_or_else(|| link("to-share", Icon::Share, "share", Dialog::Share)) }
-                } else if options.has_exits {
+                } else if options.has_exits && !options.hides_cause {
                     <button class="ib" aria-label={say("window-open")} title={say("window-open")}
                         onclick={dispatch.reform(|_: MouseEvent| Message::Share(ShareMessage::OpenInWindow))}><IconView icon={Icon::Window} /></button>
                 }

@@ -96,7 +96,7 @@ fn lab_entries(props: &MoreMenuProps, dispatch: &Callback<Message>) -> Html {
             if options.has_start_over {
                 <button class="btn" onclick={|_| slotlab_ui_kit::resume::start_over()}><IconView icon={Icon::Start} />{ word(*lang, "lesson-again") }</button>
             }
-            if options.has_exits { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share, dispatch) } }
+            if options.has_exits && !options.hides_cause { { dialog_entry(props, options.follows_run, Icon::Share, "share", Dialog::Share, dispatch) } }
             if options.follows_run { { server(&navigation.servers, *lang) } }
             if options.has_timeline {
                 <div class="all-speeds"><DropDown label={word(*lang, "speed")} choices={PlaybackSpeed::all().map(speed).collect::<Vec<_>>()} /></div>

@@ -2,6 +2,7 @@
 
 use super::{ScreenProps, has_board, presentation};
 use slotlab_common::i18n::word;
+use slotlab_ui_kit::action_button::ActionButton;
 use slotlab_ui_kit::dispatch::use_dispatch;
 use slotlab_ui_kit::icon::{Icon, IconView};
 use slotlab_ui_kit::input::filter_messages;
@@ -25,7 +26,12 @@ pub(super) fn view(parts: &Parts, dispatch: &Callback<Message>) -> Html {
         (Some(it), _) => (presentation::position(it), Some(presentation::end_button(it, dispatch))),
         (None, Some(lesson_part)) => (
             position(parts, lesson_part, dispatch),
-            parts.screen.has_exits.then(|| open_copy_button(parts, dispatch)),
+            match &*parts.incident {
+                Some(it) => Some(
+                    html! { for button in it.link.iter() { <ActionButton name={button.label.clone()} button={button.clone()} class="btn bare to-share" icon={Icon::Share} /> } },
+                ),
+                None => parts.screen.has_exits.then(|| open_copy_button(parts, dispatch)),
+            },
         ),
         (None, None) => {
             let servers =
@@ -142,8 +148,10 @@ fn step_entries(parts: &Parts, class: &LessonPartView, dispatch: &Callback<Messa
             <div class="more-group step">
                 if class.assignment.is_some() { { row(Icon::Check, "hand-in", hand_in.clone()) } }
                 { row(Icon::Undo, "lesson-part-again", Message::Lessons(LessonsMessage::GoToPart(current))) }
-                { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Message::Navigate(Navigation::AsText(!is_table))) }
-                if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonScreenMessage::OpenInPlayground.into()) } }
+                if !parts.screen.hides_cause {
+                    { row(Icon::Menu, if is_table { "lesson-as-picture" } else { "lesson-as-table" }, Message::Navigate(Navigation::AsText(!is_table))) }
+                    if parts.screen.has_exits { { row(Icon::Window, "lesson-open-playground", LessonScreenMessage::OpenInPlayground.into()) } }
+                }
                 if let Some(nav) = &class.assignment {
                     if let Some(next) = nav.next.message.clone().filter(|it| *it != hand_in) { { more_entry(Icon::Next, &nav.next.label, next, dispatch) } }
                     if let Some(list) = nav.list.message.clone() { { row(Icon::Left, "assignment-back", list) } }

@@ -33,7 +33,7 @@ typed-fill-in = Fill in the answer
 
 # Errors in the blocks `answer` and `values`.
 
-wrong-question-line = expected "- question => value", "* choice" or "tries: 3"
+wrong-question-line = expected "- question => value", "* choice", "choices: causes" or "tries: 3"
 wrong-question-tries = tries must be a number from 1 to { $most }
 wrong-values-line = expected "name = formula" or "require condition"
 wrong-values-place = the values block must come before the first heading

@@ -9,7 +9,6 @@ course-finish = Finish the course
 course-start = Start the course
 course-chapter-done = Done
 course-to-playground = Back to my own lab
-course-ending = You have seen how a key finds its slot, how slots and replicas are assigned, how a failover works and when it loses writes. Next, try your own Compose file in the playground, or go deeper in the library.
 course-no-step = There is no such step. Choose a chapter or a lesson.
 course-assign = Assign the whole course
 hand-out-own = Your own exercises

@@ -16,7 +16,7 @@ shell-paste-too-long = Nothing was run: at most { $lines } lines and { $bytes } 
 
 shell-instead-benchmark = To write many keys, use a for loop or the Keys tab.
 shell-instead-editor = Add and edit files in the Files panel, or write one with cat > FILE <<EOF.
-shell-instead-partition = Use Cut off in a node’s menu, or docker network disconnect.
+shell-instead-partition = Only iptables -F works, alone on a line: it removes all network faults. To add one, use Cut off in a node’s menu, or docker network disconnect.
 shell-instead-watch = Use a loop: while true; do COMMAND; sleep 1; done
 shell-instead-jq = Use docker inspect -f, grep or awk.
 shell-instead-make = Type the commands of the Makefile’s target.

@@ -30,7 +30,7 @@ typed-fill-in = 정답 입력
 
 # Errors in the blocks `answer` and `values`.
 
-wrong-question-line = "- 질문 => 값", "* 선택지", "tries: 3" 중 한 형식으로 쓰세요
+wrong-question-line = "- 질문 => 값", "* 선택지", "choices: causes", "tries: 3" 중 한 형식으로 쓰세요
 wrong-question-tries = tries는 1부터 { $most }까지의 숫자여야 합니다
 wrong-values-line = "이름 = 수식" 또는 "require 조건" 형식으로 쓰세요
 wrong-values-place = values 블록은 첫 제목보다 앞에 있어야 합니다

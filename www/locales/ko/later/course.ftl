@@ -9,7 +9,6 @@ course-finish = 코스 마치기
 course-start = 코스 시작하기
 course-chapter-done = 완료
 course-to-playground = 내 실습으로 돌아가기
-course-ending = 키의 슬롯이 정해지는 과정, 슬롯과 레플리카의 배정, 페일오버의 동작과 쓰기가 유실되는 경우를 살펴봤습니다. 이제 실습 화면에서 내 Compose 파일을 실행해 보거나, 전체 학습 목록에서 더 깊이 알아보세요.
 course-no-step = 없는 단계입니다. 장이나 학습을 선택하세요.
 course-assign = 코스 전체를 과제로 내기
 hand-out-own = 직접 만든 과제

@@ -10,7 +10,7 @@ shell-paste-too-long = 실행하지 않았습니다. 한 번에 { $lines }줄, {
 
 shell-instead-benchmark = 키를 많이 쓰려면 for 반복문이나 키 탭을 사용하세요.
 shell-instead-editor = 파일은 파일 패널에서 추가하고 수정하거나 cat > 파일 <<EOF로 만드세요.
-shell-instead-partition = 노드 메뉴의 격리나 docker network disconnect를 사용하세요.
+shell-instead-partition = 모든 네트워크 장애를 없애는 iptables -F만, 한 줄에 단독으로 입력할 때 동작합니다. 장애를 만들려면 노드 메뉴의 격리나 docker network disconnect를 사용하세요.
 shell-instead-watch = 반복문을 사용하세요: while true; do 명령; sleep 1; done
 shell-instead-jq = docker inspect -f나 grep, awk를 사용하세요.
 shell-instead-make = Makefile의 타깃에 적힌 명령을 직접 입력하세요.

@@ -146,6 +146,15 @@ fn groups(session: &Session, assigned: &[&Lesson]) -> Vec<ExerciseGroup> {
         }
         groups.push(group);
     }
+    let incidents = session.lessons.incidents().map(exercise_key).collect();
+    let mut group = take_group(word(lang, "incident-on-call"), incidents);
+    for (key, title, _) in &mut group.exercises {
+        // Students see only the title.
+        if let Some(cause) = session.lessons.named(key).and_then(|it| it.parts[0].cause()) {
+            *title = format!("{title}: {}", text(lang, "incident-cause", &[("key", cause.into())]));
+        }
+    }
+    groups.push(group);
     let saved = grader.book.assignments.iter().flat_map(|it| &it.exercises);
     let used = saved.chain(grader.book.entries.iter().map(|it| &it.exercise));
     let keys = used.filter_map(|key| grader.catalog.find(key)).map(exercise_key);

@@ -37,7 +37,7 @@ impl KeysRequest {
         if keys.is_none() && traffic == TrafficMode::Off {
             return Ok(None);
         }
-        if value(pairs, "course").or(option("lesson")).is_some() {
+        if value(pairs, "course").or(value(pairs, "incident")).or(option("lesson")).is_some() {
             return Err(word(lang, "address-keys-in-lesson"));
         }
         Ok(Some(KeysRequest { keys: keys.map(str::to_owned), traffic }))

@@ -16,6 +16,9 @@ use slotlab_what_if::checks::expression::Expression;
 use slotlab_what_if::checks::topology::NameKind;
 use std::cell::OnceCell;
 
+/// Separates names of which any one is right.
+pub(crate) const OR: &str = " or ";
+
 /// The kind of value that a question expects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum AnswerKind {
@@ -109,6 +112,7 @@ impl<'a> AnswerKey<'a> {
             AnswerKind::YesOrNo => yes_or_no(text),
             AnswerKind::Number => Ok(quantities::number(text)?.to_string()),
             AnswerKind::Duration => Ok(format!("{}us", quantities::duration(text)?)),
+            AnswerKind::Name(_) if self.question.literal_answer() == Some(text) => Ok(text.into()),
             AnswerKind::Name(_) | AnswerKind::Option => Ok(self.index().one(text)?.to_owned()),
             AnswerKind::Names(_) => {
                 Ok(self.joined(self.index().list(text)?.into_iter().map(str::to_owned).collect()))
@@ -145,7 +149,10 @@ impl<'a> AnswerKey<'a> {
 
     /// Whether an answer in canonical form, as `read` returns it, is right.
     fn is_right(&self, canonical: &str) -> bool {
+        let names =
+            self.question.literal_answer().filter(|_| matches!(self.kind, AnswerKind::Name(_)));
         self.accepts(canonical)
+            || names.is_some_and(|it| it.split(OR).any(|name| name == canonical))
             || self.read(&self.expected.to_string()).is_ok_and(|it| it == canonical)
     }
 
@@ -172,6 +179,7 @@ impl<'a> AnswerKey<'a> {
 /// text.
 fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -> AnswerKind {
     let is_name = |kind, name: &str| servers.iter().any(|it| it.name_of(kind) == name);
+    let is_one = |kind| text.split(OR).all(|it| is_name(kind, it)) || is_name(kind, text);
     let items: Vec<&str> = text.split([',', ' ']).filter(|it| !["", "and"].contains(it)).collect();
     let name_kind = match &question.value {
         Expression::Call(function, _) => {
@@ -180,14 +188,14 @@ fn kind_of_text(question: &TypedQuestion, text: &str, servers: &[ServerNames]) -
         Expression::Literal(CheckValue::Text(_)) if !items.is_empty() => {
             [NameKind::Node, NameKind::Host, NameKind::Zone]
                 .into_iter()
-                .find(|kind| is_name(*kind, text) || items.iter().all(|it| is_name(*kind, it)))
+                .find(|kind| is_one(*kind) || items.iter().all(|it| is_name(*kind, it)))
         }
         _ => None,
     };
     let is_range = |it: &&str| it.split('-').all(|it| it.parse::<u32>().is_ok());
     let is_option = |it: &&str| ExpectedAnswer::Text(text.into()).accepts(it) == Some(true);
     match name_kind {
-        Some(kind) if text == NONE || is_name(kind, text) => AnswerKind::Name(kind),
+        Some(kind) if text == NONE || is_one(kind) => AnswerKind::Name(kind),
         Some(kind) => AnswerKind::Names(kind),
         None if question.options().iter().any(is_option) => AnswerKind::Option,
         None if ["yes", "no"].contains(&text) => AnswerKind::YesOrNo,

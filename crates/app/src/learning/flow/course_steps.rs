@@ -1,6 +1,6 @@
 //! Navigates to a step of the course or of a lesson, from a button, from the address or with the browser's Back.
 
-use super::{lab, presentation};
+use super::{incident, lab, presentation};
 use crate::formats::course::{CourseStep, LessonRef, index_of};
 use crate::formats::{Lesson, Task, editions};
 use crate::lessons::course_progress::{ChallengeScreen, Destination};
@@ -73,6 +73,10 @@ pub(crate) fn apply_address(session: &mut Session, pairs: &[(String, String)]) -
         (None, None) => match value("challenges") {
             Some("shared") => Destination::Screen(ChallengeScreen::Received),
             Some(_) => Destination::Screen(ChallengeScreen::List),
+            None if let Some(number) = value("incident") => {
+                Destination::IncidentAddress(number.into())
+            }
+            None if value("runbook").is_some() => Destination::Screen(ChallengeScreen::Runbook),
             None if value("present").is_some() => Destination::Presentation,
             None => return false,
         },
@@ -157,8 +161,14 @@ fn navigate(session: &mut Session, target: Destination) {
             CourseMessage::Step(chapter, step) => open_step(session, CourseStep { chapter, step }),
             CourseMessage::Lesson(id, part) => open_lesson(session, &id, part),
             CourseMessage::NextLesson => open_next_lesson(session),
+            CourseMessage::NextIncident => incident::open(session, None),
+            CourseMessage::Runbook => return open_screen(session, ChallengeScreen::Runbook),
             CourseMessage::Challenges => return open_screen(session, ChallengeScreen::List),
             CourseMessage::Ending => return open_screen(session, ChallengeScreen::Ending),
+        },
+        Destination::IncidentAddress(number) => match number.parse::<u32>() {
+            Err(_) if !number.is_empty() => return refuse(session, "incident-unknown"),
+            number => incident::open(session, number.ok().map(u64::from)),
         },
         Destination::CourseAddress(step) => open_course_address(session, &step),
         Destination::LessonAddress(id, step) => {
@@ -182,9 +192,14 @@ fn navigate(session: &mut Session, target: Destination) {
     }
     if !opened {
         session.navigation.needs_update |= is_address;
-        session.show_dialog(Some(Dialog::Lessons));
-        session.notice = Some(Notice::InvalidOption(word(session.page.lang, "course-no-step")));
+        refuse(session, "course-no-step");
     }
+}
+
+/// Shows the Learn page with the reason why a destination does not open.
+fn refuse(session: &mut Session, reason_id: &str) {
+    session.show_dialog(Some(Dialog::Lessons));
+    session.notice = Some(Notice::InvalidOption(word(session.page.lang, reason_id)));
 }
 
 /// Opens the course step in an address. `step` is its name, or its numbers in the first edition of the course.

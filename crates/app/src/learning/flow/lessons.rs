@@ -168,7 +168,11 @@ impl Session {
                 LessonVisit { return_to, presented_part, attempt, ..LessonVisit::default() };
             own.lesson = Some(LessonVisit { id: id.to_owned(), ..visit });
         }
-        let seed = Seed(student_seed.or(lesson.seed).unwrap_or(crate::labs::editor::SEED));
+        let incident_seed =
+            values.as_ref().filter(|_| lesson.is_incident()).map(|it| lesson.seed_for(&it.name));
+        let seed = Seed(
+            student_seed.or(lesson.seed).or(incident_seed).unwrap_or(crate::labs::editor::SEED),
+        );
         let Some(run) = lab::first_run(self, &lesson, seed) else { return };
         self.enter_run(RunRef { lab, run: 0 }, run);
         self.effects.push(Effect::UpdateHistory(HistoryUpdate::Push, lab.0));
@@ -408,10 +412,17 @@ impl Session {
     /// Runs scripted lesson lines with playback paused, so that only the lines themselves advance time.
     pub(crate) fn perform_all(&mut self, lines: &[LessonLine]) {
         self.playback.pause();
+        // The prompt's history must not have the commands that cause an incident.
+        let has_incident = |it: &Lesson| it.parts.iter().any(|part| part.view.is_incident);
+        let is_secret = self.lessons.open_lesson().is_some_and(|it| has_incident(it.0));
+        let line_editor = is_secret.then(|| self.console.line_editor.clone());
         for line in lines {
             if let Some(error) = self.perform(line) {
                 self.lessons.script_error = Some(error);
             }
+        }
+        if let Some(line_editor) = line_editor {
+            self.console.line_editor = line_editor;
         }
     }
 
@@ -437,7 +448,7 @@ impl Session {
                 }
             }
             // Work that the grader would reject does not count as solved, even if its checks pass.
-            PartPhase::Working if at.error.is_some() => {}
+            PartPhase::Working if at.error.is_some() || at.debrief.is_some() => {}
             // Wait for the layout change to end, so that the step's figures do not depend on the frame rate.
             PartPhase::Working
                 if is_layout_changing

@@ -19,7 +19,11 @@ pub(crate) fn update(session: &mut Session, msg: LessonScreenMessage) {
         LessonScreenMessage::SelectAnswer(answer) => {
             session.lessons.screen.selected_answer = Some(answer)
         }
+        LessonScreenMessage::Replay if session.lessons.is_in_incident() => {
+            super::incident::replay(session)
+        }
         LessonScreenMessage::Replay => replay(session),
+        LessonScreenMessage::GiveUp => super::incident::give_up(session),
         LessonScreenMessage::OpenInPlayground if session.embed.article.is_some() => {
             session.open_in_new_window()
         }

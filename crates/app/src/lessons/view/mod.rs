@@ -7,6 +7,7 @@ pub mod drill;
 pub mod first_steps;
 pub mod glossary;
 pub mod hand_in;
+pub(crate) mod incident;
 pub mod lesson_panel;
 pub(crate) mod slides;
 pub(crate) mod steps;

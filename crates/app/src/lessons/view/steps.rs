@@ -76,6 +76,9 @@ fn open_step(session: &Session) -> Option<Destination> {
         return Some(Destination::CourseAddress(if has_moved { name } else { numbers }));
     }
     let (lesson, at) = session.lessons.open_lesson()?;
+    if let Some(values) = at.values.as_ref().filter(|_| lesson.is_incident()) {
+        return Some(Destination::IncidentAddress(values.name.clone()));
+    }
     let (id, name) = (lesson.source_id(), &lesson.parts.get(at.part)?.name);
     let has_moved = editions::first_part_at(id, at.part) != Some(name);
     let step = if has_moved { name.clone() } else { (at.part + 1).to_string() };
@@ -102,6 +105,7 @@ pub(crate) fn address(session: &Session) -> Option<String> {
         Destination::CourseAddress(step) => vec![("course", step)],
         Destination::LessonAddress(id, Some(step)) => vec![("lesson", id), ("step", step)],
         Destination::LessonAddress(id, None) => vec![("lesson", id)],
+        Destination::IncidentAddress(number) => vec![("incident", number)],
         Destination::Screen(screen) => return Some(screen.address().into()),
         Destination::Presentation => return Some("?present".into()),
         Destination::Button(_) => return None,

@@ -31,6 +31,7 @@ pub(crate) struct PartPicture {
 impl ActiveLesson {
     fn is_answered(&self) -> bool {
         !matches!(self.phase, PartPhase::Predicting { .. } | PartPhase::Working)
+            || self.debrief.is_some()
     }
 }
 

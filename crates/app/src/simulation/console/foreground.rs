@@ -178,13 +178,14 @@ impl Run {
         }
     }
     /// The prompt at which a line is typed. If the terminal shows none yet, because it is connecting or busy, its
-    /// previous prompt is used.
+    /// previous prompt is used. A single command has none.
     fn prompt_of(&self, client: ClientId) -> String {
         let shown = self.world().clients().find(|view| view.id == client);
         let shown =
             shown.and_then(|view| view.prompt).or_else(|| self.branch_data().last_prompt(client));
         let initial = || {
-            let terminal = self.branch_data().terminals.get(client)?;
+            let terminal =
+                self.branch_data().terminals.get(client).filter(|it| it.is_interactive)?;
             Some(initial_prompt(&self.cli_invocation(terminal.node, terminal.follows_redirects).1))
         };
         shown.map(str::to_owned).or_else(initial).unwrap_or_default()

@@ -62,6 +62,7 @@ pub(crate) struct ConsoleHandler<'a> {
     pub(crate) cleared_until: &'a mut Option<EntryId>,
     pub(crate) tips: &'a mut Tips,
     pub(crate) in_lesson: bool,
+    pub(crate) hides_cause: bool,
     pub(crate) cx: Context<'a>,
 }
 
@@ -75,6 +76,7 @@ impl ConsoleHandler<'_> {
             fallback_node: *self.fallback_node,
             line_editor: self.line_editor,
             in_lesson: self.in_lesson,
+            hides_cause: self.hides_cause,
         }
     }
 
@@ -104,9 +106,9 @@ impl ConsoleHandler<'_> {
             (self.line_editor.take(), std::mem::take(&mut self.queue.was_pasted));
         let is_typed_cli =
             self.queue.len() == 0 && self.queue.unfinished.is_none() && starts_redis_cli(&line);
-        if let Some(client) =
-            self.prompt().started_cli().filter(|_| is_typed_cli && !line.contains('\n'))
-        {
+        // An incident's buttons type such lines for the shell.
+        let goes_to_node = is_typed_cli && !line.contains('\n') && !self.hides_cause;
+        if let Some(client) = self.prompt().started_cli().filter(|_| goes_to_node) {
             self.type_to(client, line);
             self.await_reply(PanelAutoOpen::Armed);
         } else if !is_blank || self.queue.unfinished.is_some() {
@@ -134,7 +136,9 @@ impl ConsoleHandler<'_> {
 
     /// Types and submits a line on behalf of a button. If the prompt's node is down, a node that answers gets it.
     pub(crate) fn run_line(&mut self, line: &str) {
-        if let Some(Suggestion::Fallback { to, .. }) = self.prompt().suggestion() {
+        if self.hides_cause {
+            self.stop_waiting();
+        } else if let Some(Suggestion::Fallback { to, .. }) = self.prompt().suggestion() {
             self.stop_waiting();
             *self.console_node = Some(to);
         } else if self.prompt().is_busy() {
@@ -174,7 +178,7 @@ impl ConsoleHandler<'_> {
     /// Runs after every message, and before each line of a pasted text.
     pub(crate) fn find_tip(&mut self) {
         let has_ended = !self.prompt().is_busy();
-        if let Some(run) = &self.cx.run {
+        if let Some(run) = self.cx.run.as_ref().filter(|_| !self.hides_cause) {
             self.tips.sync(run, has_ended);
         }
     }
@@ -361,7 +365,14 @@ impl ConsoleHandler<'_> {
         }
         let is_redis = self.prompt().types_to_redis();
         let Some(run) = &self.cx.run else { return };
-        self.line_editor.complete(|line| complete::lines(run, line, is_redis));
+        self.line_editor.complete(|line| {
+            if self.hides_cause && is_redis {
+                // The names of keys could tell the cause.
+                complete::commands(line)
+            } else {
+                complete::lines(run, line, is_redis)
+            }
+        });
     }
 
     /// Handles Ctrl-L: clears the screen.

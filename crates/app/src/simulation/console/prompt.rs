@@ -25,6 +25,8 @@ pub(crate) struct Prompt<'a> {
     pub(crate) fallback_node: FallbackNode,
     pub(crate) line_editor: &'a LineEditor,
     pub(crate) in_lesson: bool,
+    /// Whether the console may only show what a real one would.
+    pub(crate) hides_cause: bool,
 }
 
 impl Prompt<'_> {
@@ -71,7 +73,7 @@ impl Prompt<'_> {
 
     /// The suggestion that the prompt shows while its input is empty.
     pub(crate) fn suggestion(self) -> Option<Suggestion> {
-        let run = self.run.as_ref()?;
+        let run = self.run.as_ref().filter(|_| !self.hides_cause)?;
         match suggest::suggestion(run, self.foreground()?, self.follows_redirects) {
             Some(Suggestion::Fallback { silent, reason, since, to, line }) => {
                 let preferred = suggest::last_key_owner(run)

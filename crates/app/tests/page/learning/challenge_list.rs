@@ -83,11 +83,11 @@ fn edited(link: &str, pointer: &str, value: Value) -> String {
 }
 
 #[test]
-fn the_twelve_challenges_are_listed_once_by_chapter() {
+fn the_eight_challenges_are_listed_once_by_chapter() {
     let mut tab = Tab::at("challenges");
     let learn = tab.learn();
     assert!(learn.shows_challenges);
-    assert!(learn.chapters.iter().map(|it| it.challenges.len()).eq([0, 3, 2, 1, 2, 1, 2, 1]));
+    assert!(learn.chapters.iter().map(|it| it.challenges.len()).eq([0, 3, 1, 1, 0, 0, 2, 1]));
     for link in learn.chapters.iter().flat_map(|it| &it.challenges) {
         assert!(!link.note.to_lowercase().contains("par") && !link.summary.is_empty(), "{link:?}");
     }

@@ -60,13 +60,13 @@ fn play(lesson: &Lesson, seed: usize) -> Vec<String> {
 }
 
 #[test]
-fn there_are_twelve_and_none_depends_on_one_seed() {
+fn eight_are_listed_and_none_depends_on_one_seed() {
     let course = std::fs::read_to_string("../../www/lessons/en/course.md").expect("a file");
     let is_listed = |it: &&Lesson| course.split([' ', ',', '\n']).any(|word| word == it.id);
     let mut all: Vec<_> =
         challenges().iter().filter(is_listed).map(|it| (it.order, it.seed)).collect();
     all.sort_unstable();
-    assert_eq!(all, (1..=12).map(|order| (order, None)).collect::<Vec<_>>());
+    assert_eq!(all, [1, 2, 3, 5, 6, 9, 10, 12].map(|order| (order, None)));
 }
 
 #[test]

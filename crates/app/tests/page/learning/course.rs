@@ -174,7 +174,7 @@ fn both_languages_and_the_card_have_the_same_steps() {
     assert!(first_visit.session.lessons.library().is_empty(), "the card fetches nothing");
     let outline = Tab::at("course").learn();
     assert_eq!(first_visit.course().progress.len(), outline.chapters.len());
-    assert!(outline.chapters.iter().all(|chapter| !chapter.lessons.is_empty()));
+    assert!(outline.chapters[1..].iter().all(|chapter| !chapter.lessons.is_empty()));
 }
 
 #[test]
@@ -326,7 +326,7 @@ fn a_library_lesson_continues_counts_with_its_last_answer_and_leads_on() {
     let saved = Tab::open(tab.browser.window(), "").session.lessons.progress;
     assert!(saved.of("moved").is_some_and(|it| it.done && it.unsolved.is_empty()));
     tab.send(CourseMessage::NextLesson);
-    assert_eq!(tab.address(), "?lesson=pubsub&step=1", "the next that Learn lists");
+    assert_eq!(tab.address(), "?lesson=hashing&step=1", "the first that Learn lists");
 }
 
 #[test]

@@ -4,3 +4,4 @@ pub(crate) mod challenge_format;
 pub(crate) mod challenge_list;
 pub(crate) mod challenges;
 pub(crate) mod course;
+mod incidents;

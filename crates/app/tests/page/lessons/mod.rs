@@ -359,6 +359,7 @@ fn show(session: &Session, lang: Lang) {
             match piece {
                 BlockView::Text(text) => println!("{}", text.to_text()),
                 BlockView::Output(lines) => println!("    {}", lines.join("\n    ")),
+                BlockView::MarkedOutput(lines) => println!("    {lines:?}"),
                 BlockView::Commands(lines) => println!("  do {lines:?}"),
                 BlockView::FollowUp { question, choices, .. } => {
                     println!("  why {} {:?}", question.to_text(), choices.len());

@@ -38,9 +38,13 @@ fn press_main(browser: &mut Browser, session: &mut Session) -> String {
 }
 
 fn call(predicate: &CheckFunction) -> String {
-    match predicate.args.len() {
-        0 => predicate.name.to_owned(),
-        count => format!("{}({})", predicate.name, vec!["\"7001\""; count].join(", ")),
+    let example = |it: &ExpressionType| match it {
+        ExpressionType::Number => "1",
+        _ => "\"7001\"",
+    };
+    match predicate.args.iter().map(example).collect::<Vec<_>>().join(", ") {
+        args if args.is_empty() => predicate.name.to_owned(),
+        args => format!("{}({args})", predicate.name),
     }
 }
 

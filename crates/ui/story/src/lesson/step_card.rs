@@ -313,6 +313,9 @@ fn block_view(block: &BlockView, lang: Lang, dispatch: &Callback<Message>) -> Ht
         }
         BlockView::Output(lines) if lines.is_empty() => html! {},
         BlockView::Output(lines) => html! { <pre>{ lines.join("\n") }</pre> },
+        BlockView::MarkedOutput(lines) => html! {
+            <pre>for (line, is_marked) in lines { if *is_marked { <mark>{ line }</mark> } else { { line } }{ "\n" } }</pre>
+        },
         BlockView::Commands(lines) => html! {
             <ul class="do">{ for lines.iter().map(|(line, msg)| match msg.clone() {
                 Some(msg @ Message::Share(ShareMessage::Copy(_))) => html! {

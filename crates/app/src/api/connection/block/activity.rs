@@ -34,7 +34,7 @@ const ERROR_MARKS: [&str; 3] = ["ERR", "[WARNING] The following", "*** "];
 const STDERR_ERROR_PREFIXES: [&str; 3] = ["Could not connect", "AUTH failed", "Error response"];
 /// A line with one of these words may count or list any key.
 const KEY_LISTINGS: &str =
-    "dbsize,keys,scan,--scan,randomkey,keyspace,countkeysinslot,getkeysinslot";
+    "dbsize,keys,scan,--scan,--bigkeys,--hotkeys,randomkey,keyspace,countkeysinslot,getkeysinslot";
 
 /// The part of a run that belongs to one command.
 pub(super) struct Activity<'a> {

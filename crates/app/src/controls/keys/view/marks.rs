@@ -1,7 +1,8 @@
-//! The timeline's marks for added keys, changes of the traffic and moved replicas.
+//! The timeline's marks for added keys, changes of the traffic, moved replicas, and the commands of an incident.
 
 use crate::Session;
 use crate::numbers::count_args;
+use crate::simulation::explanation::typed_line;
 use slotlab_common::i18n::{Lang, seconds, text, word};
 use slotlab_common::model::ServerEvent;
 use slotlab_common::primitives::order::Arrange;
@@ -19,6 +20,11 @@ pub(crate) fn draw(session: &Session, timeline: &mut TimelineView) -> Vec<Action
     let lang = session.page.lang;
     let log = if session.is_watching_prediction() { run.log() } else { run.timeline().whole_log() };
     let mut log_indexes = [run.index().key_workloads(), run.index().replica_moves()].concat();
+    let incident = session.lessons.active.as_ref().filter(|at| at.debrief.is_some());
+    if let Some(begin) = incident.and_then(|at| at.part_start()) {
+        log_indexes =
+            run.index().typed().iter().copied().filter(|it| begin.log_len <= *it).collect();
+    }
     log_indexes.arrange(Ord::cmp);
     let entries = log_indexes.into_iter().filter_map(|log_index| log.get(log_index));
     let (mut marks, mut free_from) = (Vec::<ActionMark>::new(), 0.0);
@@ -73,6 +79,20 @@ fn label(lang: Lang, entry: &Entry) -> Option<String> {
         EntryKind::Server(ServerEvent::BecameReplica { .. }) => {
             Some(word(lang, "mark-replica-moved"))
         }
-        _ => None,
+        _ => typed_line(entry).map(short_command),
     }
+}
+
+/// The first words of a command, without the program and the server's address.
+fn short_command(line: &str) -> String {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    let command = match &words[..] {
+        ["redis-cli", "-h", _, "-p", _, command @ ..] | ["redis-cli", command @ ..]
+            if !command.is_empty() =>
+        {
+            command
+        }
+        command => command,
+    };
+    command[..command.len().min(2)].join(" ")
 }

@@ -28,6 +28,11 @@ pub(super) fn course(session: &Session) -> LearnLink {
     )
 }
 
+pub(super) fn on_call(lang: Lang) -> LearnLink {
+    let (label, note) = (word(lang, "incident-on-call"), word(lang, "incident-offer"));
+    link(&label, LinkState::New, note, Message::Course(CourseMessage::NextIncident))
+}
+
 pub(super) fn practice(lang: Lang, topic: Topic) -> LearnLink {
     let label = text(lang, "drill-exercise", &[("topic", word(lang, topic.id()).into())]);
     link(&label, LinkState::New, String::new(), Message::Drill(DrillMessage::Begin(Some(topic))))

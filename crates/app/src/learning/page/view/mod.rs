@@ -2,6 +2,7 @@
 
 mod ending;
 mod links;
+mod on_call;
 pub(crate) mod search;
 
 use crate::Session;
@@ -45,6 +46,8 @@ fn page(session: &Session) -> LearnView {
         main: main_button(session, current),
         search_results: results,
         ending: (screen == Some(ChallengeScreen::Ending)).then(|| Box::new(ending::draw(session))),
+        on_call: on_call::section(session),
+        runbook: (screen == Some(ChallengeScreen::Runbook)).then(|| on_call::runbook(session)),
         shows_challenges,
         chapters,
     }
@@ -107,7 +110,8 @@ fn search_results(session: &Session, current: Option<CourseStep>) -> Vec<LearnLi
     }
     let steps =
         search::steps(lessons).into_iter().filter_map(|at| links::step(session, at, current));
-    steps
+    (on_call::is_searched(session).then(|| links::on_call(lang)).into_iter())
+        .chain(steps)
         .chain(search::lessons(lang, lessons).into_iter().map(|it| links::lesson(session, it)))
         .collect()
 }

@@ -134,7 +134,7 @@ impl PanelBuilder<'_> {
         (main, Vec::new())
     }
 
-    fn after_task(&self) -> (Button, Vec<Button>) {
+    pub(super) fn after_task(&self) -> (Button, Vec<Button>) {
         if self.is_in_course() {
             return (self.next(), Vec::new());
         }

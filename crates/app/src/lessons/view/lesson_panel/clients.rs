@@ -32,6 +32,9 @@ pub(super) fn label(lang: Lang, line: &ClientLine) -> Option<String> {
 
 /// The options that the application has now, if one of these lines set them.
 pub(super) fn in_use(session: &Session, lines: &[LessonLine]) -> Option<BlockView> {
+    if session.lessons.hides_cause() {
+        return None;
+    }
     let running =
         ClientLine::Application(session.run.as_ref()?.world().applications().last()?.config);
     let line = lines.iter().filter_map(ClientLine::of).find(|line| *line == running)?;

@@ -6,6 +6,7 @@
 mod buttons;
 pub(crate) mod checks;
 mod clients;
+mod incident;
 mod moments;
 pub mod presentation;
 mod prose;
@@ -35,6 +36,8 @@ pub fn draw(session: &Session) -> Option<LessonPartView> {
     let mut view = for_learner(&builder)?;
     if let Some(presentation) = &session.lessons.presentation {
         builder.present(presentation, &mut view);
+    } else if session.lessons.is_in_incident() {
+        builder.incident(&mut view);
     }
     Some(view)
 }
@@ -235,7 +238,10 @@ impl PanelBuilder<'_> {
     fn work(&self, exercise: &Exercise, solved: bool) -> TaskView {
         let (goals, rules) = self.session.checks().unwrap_or_default();
         // The course and the challenges say in their own words what is missing.
-        let has_figures = !solved && self.part.rule.is_none() && self.lesson.challenge.is_none();
+        let has_figures = !solved
+            && self.part.rule.is_none()
+            && self.lesson.challenge.is_none()
+            && !self.part.view.is_incident;
         let check = |holds_id: &'static str, fails_id: &'static str| {
             move |((text, expression), holds): (
                 &(String, slotlab_what_if::checks::Expression),

@@ -98,6 +98,11 @@ impl PanelBuilder<'_> {
         match (state.key.expected, answer) {
             (ExpectedAnswer::YesOrNo(_), "yes") => self.translate("typed-yes"),
             (ExpectedAnswer::YesOrNo(_), "no") => self.translate("typed-no"),
+            _ if state.key.question.asks_for_cause
+                && state.key.question.choices.iter().any(|it| it == answer) =>
+            {
+                text(self.lang, "incident-cause", &[("key", answer.into())])
+            }
             _ => answer.to_owned(),
         }
     }

@@ -100,7 +100,13 @@ impl PanelBuilder<'_> {
         let (nth, total) = steps::position(self.session)
             .unwrap_or((self.active.part + 1, self.lesson.parts.len()));
         LessonScreenView {
-            step: text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", total.into())]),
+            step: if state.hides_cause() {
+                self.translate("incident-alert-label")
+            } else if state.is_in_incident() {
+                self.translate("incident-debrief")
+            } else {
+                text(self.lang, "lesson-step", &[("nth", nth.into()), ("of", total.into())])
+            },
             prediction: self.prediction(),
             answer_fields: self.answer_fields(),
             shows_follow_up: state.shows_follow_up(),

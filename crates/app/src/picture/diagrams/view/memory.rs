@@ -5,11 +5,9 @@ use super::live::LiveCluster;
 use crate::numbers::count_args;
 use slotlab_client_tools::client::machine::pipeline::FailureCause;
 use slotlab_common::i18n::{text, word};
-use slotlab_engine::node::Node;
-use slotlab_engine::node::dataset::used_memory;
 use slotlab_engine::sim::client::application::keys::add_progress;
-use slotlab_keyspace::dump::estimate_memory;
 use slotlab_ui_protocol::view::diagram::{Diagram, Target};
+use slotlab_what_if::checks::memory::percent_used;
 
 /// The width of a server's column, and the height of its name and key count. In pixels.
 const MIN_COLUMN: f64 = 56.0;
@@ -48,14 +46,6 @@ pub(super) fn draw(cluster: &LiveCluster) -> Diagram {
     };
     let targets = gauges.iter().enumerate().map(target).collect();
     Diagram { title, size: (left + column * count, frame.height), targets, ..Diagram::default() }
-}
-
-/// The percentage used of the memory that `maxmemory` leaves for keys, or `None` without a limit.
-fn percent_used(node: &Node) -> Option<u64> {
-    let limit = node.config().get("maxmemory")?.parse::<u64>().ok().filter(|it| 0 < *it)?;
-    let sizes = node.keyspace().entries().map(|(key, entry)| estimate_memory(key, entry, true));
-    let percent = (100 * sizes.sum::<u64>()).checked_div(limit.saturating_sub(used_memory(0)));
-    Some(percent.map_or(100, |it| it.min(100)))
 }
 
 impl Gauge {

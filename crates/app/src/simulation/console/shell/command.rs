@@ -166,8 +166,11 @@ pub(crate) fn is_docker(line: &str) -> bool {
     line.trim_start_matches("sudo ").starts_with("docker")
 }
 
-/// The directive after `SLOTLAB`, if the line has one.
+/// The directive after `SLOTLAB`, if the line has one, or `heal` for its real command.
 pub(super) fn directive_of(line: &str) -> Option<String> {
+    if line.split_whitespace().skip_while(|it| *it == "sudo").eq(["iptables", "-F"]) {
+        return Some("heal".into());
+    }
     let (first, rest) = line.trim().split_once(' ')?;
     let rest = first.eq_ignore_ascii_case("slotlab").then(|| rest.trim_start())?;
     let (name, args) = rest.split_once(' ').unwrap_or((rest, ""));

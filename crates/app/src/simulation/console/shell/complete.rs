@@ -47,7 +47,7 @@ fn docker_names(run: &Run, words: &[&str], stem: &str) -> Vec<String> {
 }
 
 /// The Redis commands that begin with `line`, in lowercase unless the line has capitals.
-fn commands(line: &str) -> Vec<String> {
+pub(crate) fn commands(line: &str) -> Vec<String> {
     let is_lowercase = !line.contains(char::is_uppercase);
     let names = if line.trim().is_empty() { Vec::new() } else { help::complete(line) };
     let cased = |name: String| if is_lowercase { name.to_lowercase() } else { name };
@@ -81,9 +81,20 @@ fn next_words(run: &Run, words: &[&str]) -> Vec<String> {
                 let options = ["--cluster-replicas", "--cluster-yes", "--cluster-slave"];
                 address::cluster_addresses(spec).into_iter().chain(owned(&options)).collect()
             }
-            _ => {
-                owned(&["-c", "-h", "-p", "-a", "-n", "-r", "-i", "--raw", "--no-raw", "--cluster"])
-            }
+            _ => owned(&[
+                "-c",
+                "-h",
+                "-p",
+                "-a",
+                "-n",
+                "-r",
+                "-i",
+                "--raw",
+                "--no-raw",
+                "--cluster",
+                "--bigkeys",
+                "--hotkeys",
+            ]),
         },
         ["docker", "compose", _, ..] | ["docker-compose", _, ..] => names(spec, |it| &it.service),
         ["docker", verb, ..] if *verb != "compose" => names(spec, |it| &it.name),

@@ -58,7 +58,7 @@ pub fn draw(session: &Session) -> Console {
     let servers = run.map(|run| run.shown_servers()).unwrap_or_default();
     let page = &session.page;
     Console {
-        open: page.open.console,
+        open: page.open.console || session.lessons.hides_cause(),
         height: page.shown_console_height(),
         max_height: page.max_console_height(),
         tab: session.page.console,

@@ -12,6 +12,7 @@ use crate::simulation::run::Run;
 use crate::simulation::run::log_index::{DockerOutput, until};
 use slotlab_client_tools::compose::print;
 use slotlab_common::i18n::{Lang, text, word};
+use slotlab_engine::sim::Place;
 use slotlab_engine::sim::terminal::docker::args::DockerTool;
 use slotlab_engine::sim::terminal::docker::command::Logs;
 use slotlab_ui_protocol::view::console::ConsoleLine;
@@ -65,10 +66,22 @@ pub(super) fn translated_lines(lang: Lang, run: &Run, reply: &ShellReply) -> Vec
                 Unknown::Program(name) => (format!("{name}: command not found"), "shell-there-is"),
                 Unknown::Redis(command) => {
                     let name = command.split(' ').next().unwrap_or_default();
-                    let cli_args = suggest::default_server(run)
-                        .map(|node| terminal::command(run.world().spec(), node, true).1);
-                    let line =
-                        format!("redis-cli {} {command}", cli_args.unwrap_or_default().join(" "));
+                    let server = suggest::default_server(run);
+                    let cli = match server.map(|it| terminal::command(run.world().spec(), it, true))
+                    {
+                        // The host has no port that leads to it.
+                        Some((Place::Container(ix), args)) => {
+                            format!(
+                                "docker exec {} redis-cli {}",
+                                run.container_name(ix),
+                                args.join(" ")
+                            )
+                        }
+                        other => {
+                            format!("redis-cli {}", other.unzip().1.unwrap_or_default().join(" "))
+                        }
+                    };
+                    let line = format!("{cli} {command}");
                     let instead = text(lang, "shell-is-redis", &[("line", line.into())]);
                     return vec![format!("{name}: command not found"), instead];
                 }

@@ -50,11 +50,9 @@ fn tip_line(page: &Page, run: &Run, tip: &Tip) -> ConsoleLine {
 
 /// The request on the ring and its reply, if a lesson's `send` line has sent it. The reply is here before the drawing has ended.
 pub(super) fn sent_request_lines(session: &Session, run: &Run) -> Option<Screen> {
-    let request = session
-        .navigation
-        .requests
-        .drawn(run)
-        .filter(|it| is_typed(it) && !run.is_terminal(it.client))?;
+    let request = session.navigation.requests.drawn(run).filter(|it| {
+        is_typed(it) && !run.is_terminal(it.client) && !session.lessons.hides_cause()
+    })?;
     // That line starts a cluster client. A typed line prints for itself, and a slot's move only asks one node.
     let is_button = |it: &Action| matches!(it, Action::RunJob { argv, .. } if argv.first().is_some_and(|it| it == "-c"));
     let cause = run.timeline().applied_actions().iter().rfind(|it| it.0 <= request.started_at)?;

@@ -20,6 +20,9 @@ use slotlab_ui_protocol::view::rich::Rich;
 #[inline(never)]
 pub(super) fn draw(source: &Source<'_>, candidates: &[Candidate]) -> Option<Draft> {
     let (session, lessons) = (source.session, &source.session.lessons);
+    if lessons.hides_cause() {
+        return None;
+    }
     let mut events = candidates.iter().filter(|it| is_event(source, it));
     let event = events.find_map(|it| describe(source, *it));
     let is_exercise =

@@ -93,13 +93,17 @@ fn every_step_of_the_previous_edition_counts_for_its_copy_and_opens_it() {
 }
 
 #[test]
-fn every_lesson_that_the_search_finds_is_listed() {
+fn every_lesson_that_the_search_finds_is_listed_unless_it_repeats_the_course() {
     let mut tab = Tab::at("course");
     let listed = format!("{:?}", tab.learn().chapters);
     let lessons = crate::browser::lessons("en");
     for (id, _) in slotlab_app::formats::bundle(&lessons).filter(|it| it.1.contains("\nsymptoms: "))
     {
-        assert!(listed.contains(&format!("\"{id}\"")), "{id}");
+        assert_ne!(
+            listed.contains(&format!("\"{id}\"")),
+            ["moved", "one-server"].contains(&id),
+            "{id}"
+        );
     }
     let mut found = |words: &str| {
         tab.class(LessonsMessage::Search(words.into()));

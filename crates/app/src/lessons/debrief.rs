@@ -1,0 +1,16 @@
+//! What an incident's debrief reports. It is saved with the lesson's lab, because the replay moves the cursor.
+
+use serde::{Deserialize, Serialize};
+use slotlab_common::primitives::Time;
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Debrief {
+    /// A moment shortly before the fault.
+    pub(crate) replay_from: Time,
+    /// The microseconds from the first failed write to the alert, and from the alert to the last failed write.
+    pub(crate) outage_us: [u64; 2],
+    /// The failed writes and the damaged keys after the alert. `None` if the history is incomplete.
+    pub(crate) costs: [Option<i64>; 2],
+    /// The output of each `evidence` command at the time of the alert, and whether each line is marked.
+    pub(crate) outputs: Vec<Vec<(String, bool)>>,
+}
