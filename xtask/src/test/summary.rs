@@ -23,6 +23,7 @@ pub(super) fn of(outcomes: &[Outcome], tier: Tier, is_ci: bool) -> (String, bool
     let failed = total.failed + if is_ci { total.skipped.len() } else { 0 };
     let mut lines = [slowest_tests(outcomes), parts(outcomes)].concat();
     lines.extend(recorded_cases(total.cases));
+    lines.extend(total.failed_tests.iter().map(|name| format!("Failed: {name}")));
     lines.extend(skipped_tests(&total));
     if tier == Tier::Quick {
         lines.push(format!(
@@ -122,6 +123,14 @@ Total             9
 Recorded cases: 90 of 100 match, 9 are known differences, 1 are wrong.
 2 passed, 1 failed";
         assert_eq!(summary(output, Tier::All, false), (expected.into(), false));
+    }
+
+    #[test]
+    fn failed_tests_are_named() {
+        let output = "test a::b ... FAILED <0.310s>\ntest c ... ok\nfailures:\ntest printed ... FAILED\n\
+            test result: FAILED. 1 passed; 1 failed\n";
+        let (text, _) = summary(output, Tier::All, true);
+        assert!(text.ends_with("\n\nFailed: a::b\n1 passed, 1 failed"), "{text}");
     }
 
     #[test]

@@ -12,6 +12,8 @@ pub(super) struct Tally {
     pub(super) passed: usize,
     /// Everything that failed: tests, lints, builds and recorded cases.
     pub(super) failed: usize,
+    /// The names of the Rust tests that failed.
+    pub(super) failed_tests: Vec<String>,
     /// For each skipped test, what is missing and how to get it.
     pub(super) skipped: Vec<String>,
     /// Tests that do not apply to the chosen server version.
@@ -46,6 +48,7 @@ impl Tally {
         let mut tally: Tally = counts.sum();
         let skips = output.lines().filter_map(|it| it.strip_prefix("SKIPPED ")?.split_once(": "));
         tally.skipped = skips.map(|(_, reason)| reason.to_owned()).collect();
+        tally.failed_tests = own_lines(output).filter_map(failed_test).collect();
         tally.durations = output.lines().filter_map(duration).collect();
         if !succeeded && tally.failed == 0 {
             (tally.failed, tally.is_incomplete) = (1, true);
@@ -77,6 +80,7 @@ impl Sum for Tally {
         tallies.fold(Tally::default(), |mut sum, next| {
             sum.passed += next.passed;
             sum.failed += next.failed;
+            sum.failed_tests.extend(next.failed_tests);
             sum.skipped.extend(next.skipped);
             sum.inapplicable += next.inapplicable;
             sum.is_incomplete |= next.is_incomplete;
@@ -116,6 +120,11 @@ fn case_counts(line: &str) -> Option<Tally> {
         wrong: number_before(counts, " wrong")?,
     };
     Some(Tally { failed: cases.wrong, cases, ..Tally::default() })
+}
+
+/// Reads `test name ... FAILED` of Rust's test harness.
+fn failed_test(line: &str) -> Option<String> {
+    Some(line.strip_prefix("test ")?.split_once(" ... FAILED")?.0.to_owned())
 }
 
 /// Reads `TIME 1.5 name`, and `test name ... ok <1.500s>` of Rust's test harness.
