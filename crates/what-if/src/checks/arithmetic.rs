@@ -2,9 +2,8 @@
 
 use super::table::ExpressionType::{Duration, Number, Text};
 use super::table::{CheckFunction, ExpressionType, function};
-use crate::checks::check_value::CheckValue;
+use crate::checks::check_value::{CheckValue, NO_VALUE};
 use crate::checks::context::text;
-use crate::checks::expression::NO_VALUE;
 
 pub(super) const ABS: &CheckFunction =
     &function("abs", &[Number], Number, "", |_, args| match args {

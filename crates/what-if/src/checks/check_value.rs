@@ -15,6 +15,9 @@ pub enum CheckValue {
     Text(String),
 }
 
+/// The placeholder result of an undefined calculation, such as a division by zero.
+pub(super) const NO_VALUE: CheckValue = CheckValue::Text(String::new());
+
 impl CheckValue {
     /// The value as it is typed, in no particular language.
     pub fn to_plain(&self) -> String {

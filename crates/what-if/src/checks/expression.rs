@@ -13,14 +13,11 @@ pub(super) mod function;
 
 use self::function::{CheckFunction, ExpressionType};
 use super::topology::NameKind;
-use crate::checks::check_value::CheckValue;
+use crate::checks::check_value::{CheckValue, NO_VALUE};
 use crate::checks::context::CheckContext;
 use slotlab_common::primitives::Slot;
 use slotlab_engine::sim::access::lacks_writes;
 use std::cmp::Ordering;
-
-/// The placeholder result of an undefined calculation, such as a division by zero.
-pub(super) const NO_VALUE: CheckValue = CheckValue::Text(String::new());
 
 /// An expression that can be evaluated against a run.
 #[derive(Clone, PartialEq, Debug)]

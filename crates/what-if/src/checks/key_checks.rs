@@ -3,9 +3,8 @@
 //! In the table's closures, `s` is the `CheckContext` and `a` holds the arguments.
 
 use super::key_pattern::key_set;
-use crate::checks::check_value::CheckValue;
+use crate::checks::check_value::{CheckValue, NO_VALUE};
 use crate::checks::context::{CheckContext, number, text};
-use crate::checks::expression::NO_VALUE;
 use crate::checks::expression::function::ExpressionType::{Number, Text};
 use crate::checks::expression::function::{
     CheckFunction, function, present_only, with_data_result, with_node_arg, with_pattern_args,

@@ -2,9 +2,8 @@
 //! hosts and addresses.
 
 use crate::analysis::survival::hosts_of;
-use crate::checks::check_value::CheckValue;
+use crate::checks::check_value::{CheckValue, NO_VALUE};
 use crate::checks::context::{CheckContext, number, text};
-use crate::checks::expression::NO_VALUE;
 use crate::checks::memory::is_short_of_memory;
 use crate::hosts::{Host, is_placed_by_network};
 use slotlab_common::model::spec::ContainerIx;

@@ -1,9 +1,8 @@
 //! Check functions about the whole keyspace: the states of the keys, and how evenly keys and slots are distributed.
 
 use crate::analysis::survival::census_of;
-use crate::checks::check_value::CheckValue;
+use crate::checks::check_value::{CheckValue, NO_VALUE};
 use crate::checks::context::{CheckContext, number, text};
-use crate::checks::expression::NO_VALUE;
 use crate::checks::expression::function::ExpressionType::{Number, Text};
 use crate::checks::expression::function::{
     CheckFunction, function, present_only, with_history, with_result_name,

@@ -1,9 +1,8 @@
 //! Check functions about the servers: their number, their settings, replication lag, and whether the cluster will
 //! recover.
 
-use crate::checks::check_value::CheckValue;
+use crate::checks::check_value::{CheckValue, NO_VALUE};
 use crate::checks::context::{CheckContext, number, text};
-use crate::checks::expression::NO_VALUE;
 use crate::checks::expression::function::ExpressionType::{Bool, Number, Text};
 use crate::checks::expression::function::{CheckFunction, function, present_only, with_node_arg};
 use slotlab_common::model::ServerEvent;
