@@ -10,6 +10,7 @@ use slotlab_client_tools::workload::{Write, WriteOutcome};
 use slotlab_common::i18n::Lang;
 use slotlab_engine::sim::EntryKind;
 use slotlab_ui_protocol::view::lesson_part::BlockView;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Each incident's name with its numbers.
 fn cases(usual_seeds: u64) -> Vec<(String, u64)> {
@@ -179,13 +180,40 @@ fn the_alert_is_true_the_commands_tell_the_cause_and_the_repair_passes() {
     });
 }
 
+/// Each of an alert's errors beside its client library, and for Lettuce, which all causes have, beside its percentage.
+/// Times, addresses and versions are left out.
+fn alert_details(tab: &Tab) -> Vec<String> {
+    let part = tab.part();
+    let [BlockView::Text(source), BlockView::Output(errors), ..] = &part.before[..] else {
+        panic!("{}", part.title)
+    };
+    let words = |text: &str| text.replace(|it: char| it.is_ascii_digit(), "");
+    let source = words(&source.to_text());
+    let percent = if source.contains("Lettuce") { part.title.as_str() } else { "" };
+    errors.iter().map(|it| format!("{percent} {source} {}", words(it))).collect()
+}
+
+#[test]
+fn no_alert_belongs_to_only_one_cause() {
+    let cases = cases(30);
+    let alerts =
+        parallel::map(&cases, |(_, number)| alert_details(&Tab::at(&format!("incident={number}"))));
+    let mut causes = BTreeMap::<_, BTreeSet<_>>::new();
+    for ((id, _), details) in cases.iter().zip(alerts) {
+        details.into_iter().for_each(|it| _ = causes.entry(it).or_default().insert(id));
+    }
+    assert!(4 <= causes.len(), "{causes:#?}");
+    causes.retain(|_, ids| ids.len() < 2);
+    assert!(causes.is_empty(), "{causes:#?}");
+}
+
 /// Whether a client finds every order and every confirmed write of the application.
 fn has_all_data(tab: &mut Tab) -> bool {
     let client = format!("{} -c", cli(&running(tab)[0]));
     let orders =
         tab.output_of(&format!("seq 300 | sed 's/^/exists order:/' | {client} | grep -c '^1$'"));
     let confirmed: Vec<_> = writes(tab).into_iter().filter(|it| !has_failed(it)).collect();
-    let keys: std::collections::BTreeSet<_> = confirmed.iter().map(|it| &it.key).collect();
+    let keys: BTreeSet<_> = confirmed.iter().map(|it| &it.key).collect();
     let is_whole = |key: &&String| {
         let values = tab.output_of(&format!("{client} lrange {key} 0 -1 | xargs"));
         confirmed
@@ -268,7 +296,7 @@ fn removing_the_replica_that_has_the_fault_too_is_no_repair() {
 fn the_reference_wait_outlasts_a_frozen_master_that_is_pinged_late() {
     let mut tab = Tab::at("incident=379");
     tab.name_the_cause();
-    tab.wait_for(70);
+    tab.wait_for(60);
     assert!(!tab.is_solved());
     tab = Tab::at("incident=379");
     tab.name_the_cause();
