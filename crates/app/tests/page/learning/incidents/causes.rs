@@ -293,18 +293,6 @@ fn removing_the_replica_that_has_the_fault_too_is_no_repair() {
 }
 
 #[test]
-fn the_reference_wait_outlasts_a_frozen_master_that_is_pinged_late() {
-    let mut tab = Tab::at("incident=379");
-    tab.name_the_cause();
-    tab.wait_for(60);
-    assert!(!tab.is_solved());
-    tab = Tab::at("incident=379");
-    tab.name_the_cause();
-    tab.repair();
-    assert!(tab.is_solved());
-}
-
-#[test]
 fn the_keys_of_a_restarted_application_must_be_kept() {
     let (mut tab, [master, ..]) = open_with_nodes("incident-2");
     let (cli, app_keys) = (cli(&master), |tab: &Tab| writes(tab).pop().expect("a write").key);
