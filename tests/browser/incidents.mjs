@@ -40,6 +40,7 @@ for (const [name, viewport] of Object.entries({ laptop, phone })) {
 
     await show(page, 'Console');
     const { address, key } = await findBigKey(page);
+    expect(new URL(page.url()).search).toBe(PATH);
     await page.reload();
     await show(page, 'Console');
     await expect(page.locator('.panel-con')).not.toContainText('setrange');
@@ -73,6 +74,12 @@ for (const [name, viewport] of Object.entries({ laptop, phone })) {
     await expect(page).toHaveURL(/\?incident=\d+$/);
   });
 }
+
+test("the runbook's address stays, so that it can be reloaded", async ({ open }) => {
+  const page = await open({ path: '?runbook', viewport: laptop });
+  await expect(page.getByRole('dialog')).toContainText('Runbook');
+  expect(new URL(page.url()).search).toBe('?runbook');
+});
 
 test('an embed opens an incident by its lesson name', async ({ open }) => {
   const page = await open({ path: '?embed&lesson=incident-7', viewport: laptop });

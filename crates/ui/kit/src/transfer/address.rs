@@ -110,6 +110,7 @@ fn navigation_query() -> String {
                 || ["client", "client-option", "replay", "teachers", "present", "pin", "lang"]
                     .contains(&name)
                 || ["course", "challenges", "lesson", "step", "create", "roles"].contains(&name)
+                || ["incident", "runbook"].contains(&name)
                 || name == "keys" && compares_keys
                 || what_if_option(name).is_some()
         })
