@@ -51,8 +51,8 @@ incident-give-up = Give up
 # The debrief.
 
 incident-debrief = Debrief
-incident-solved = Solved.
-incident-unsolved = Not solved.
+incident-solved = Solved. The picture replays what happened.
+incident-unsolved = Not solved. The picture replays what happened.
 incident-nodes = The cause was at { $nodes }.
 incident-outage = Checkouts began to fail { $before } before the alert, and last failed { $after } after it.
 incident-cost = After the alert: failed writes { $failed }, keys lost, deleted or damaged { $keys }.

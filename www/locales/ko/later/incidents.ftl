@@ -22,7 +22,7 @@ incident-cause = { $key ->
     [open-slot] 이동 중에 멈춘 슬롯
     [lost-shard] 마스터와 레플리카 동시 다운
     [lost-majority] 마스터 과반수 상실
-    [frozen-master] 멈춘 마스터
+    [frozen-master] 응답 없이 멈춘 마스터
     [blocked-bus-port] 막힌 버스 포트
     [wrong-address] 잘못된 announce 주소
    *[stale-slot-map] 클라이언트의 낡은 슬롯 맵
@@ -45,8 +45,8 @@ incident-node = 명령을 보낼 노드
 incident-give-up = 포기하기
 
 incident-debrief = 사후 분석
-incident-solved = 해결했습니다.
-incident-unsolved = 해결하지 못했습니다.
+incident-solved = 해결했습니다. 그림은 지난 과정을 다시 보여 줍니다.
+incident-unsolved = 해결하지 못했습니다. 그림은 지난 과정을 다시 보여 줍니다.
 incident-nodes = 원인이 된 노드는 { $nodes }입니다.
 incident-outage = 결제는 경보 { $before } 전부터 실패했고, 마지막 실패는 경보 { $after } 후였습니다.
 incident-cost = 경보 후 실패한 쓰기 { $failed }건, 유실·삭제되거나 손상된 키 { $keys }개.
