@@ -1,6 +1,7 @@
 //! On call: what an incident hides, its clock, its debrief, the next one, and assigned incidents.
 
 mod causes;
+mod repairs;
 
 use crate::classroom::gradable::built_in;
 use crate::classroom::hand_ins::student;
