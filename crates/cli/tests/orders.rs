@@ -1,7 +1,7 @@
 //! Tests the `SLOTLAB` command on a connection, and that a recorded run replays to the same state.
 
 use crate::support::needs::{Need, skipped};
-use crate::support::{Served, WAIT_TIMEOUT, connect, redis_cli, talk, text};
+use crate::support::{Served, WAIT_TIMEOUT, connect, ports, redis_cli, talk, text};
 use slotlab_common::primitives::{Rng, Seed};
 use slotlab_engine::sim::Action;
 use slotlab_engine::timeline::Recording;
@@ -145,6 +145,19 @@ fn orders_say_what_is_wrong_with_them() {
     // In a pipeline, its reply keeps its position.
     let piped = talk(served.port, b"PING\r\nSLOTLAB heal\r\nECHO x\r\nQUIT\r\n");
     assert_eq!(text(&piped), "+PONG\r\n+OK\r\n$1\r\nx\r\n+OK\r\n");
+}
+
+#[test]
+fn added_nodes_take_no_port_of_another_test() {
+    let served = Served::start(1, &["--empty"]);
+    let others = [(); 2].map(|()| ports::free("127.0.0.1", 1));
+    for added in 1..=2 {
+        assert_eq!(text(&talk(served.port, b"SLOTLAB add\r\nQUIT\r\n")), "+OK\r\n+OK\r\n");
+        drop(connect(served.port + added));
+    }
+    for port in others {
+        assert!(TcpStream::connect(("127.0.0.1", port)).is_err(), "{port} is taken");
+    }
 }
 
 #[test]

@@ -23,6 +23,9 @@ use std::time::{Duration, Instant};
 /// How long a server may take to listen, or to reply on a connection.
 pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(20);
 
+/// The ports that are reserved after a served cluster's, because `SLOTLAB ADD` opens the next one.
+const SPARE_PORTS: u16 = 2;
+
 /// Prints a line to standard error, bypassing the test harness's output capture.
 pub(crate) fn say(line: &str) {
     // A failed write does not matter.
@@ -61,7 +64,7 @@ impl Served {
         served
     }
     fn spawn(nodes: u16, more: &[&str], stdout: Stdio) -> Served {
-        let port = ports::free("127.0.0.1", nodes);
+        let port = ports::free("127.0.0.1", nodes + SPARE_PORTS);
         let mut process = Command::new(env!("CARGO_BIN_EXE_slotlab"))
             .args(["serve", "--quiet", "--nodes", &nodes.to_string(), "--port", &port.to_string()])
             .args(["--server", programs::profile().name()])
