@@ -126,11 +126,14 @@ Recorded cases: 90 of 100 match, 9 are known differences, 1 are wrong.
     }
 
     #[test]
-    fn failed_tests_are_named() {
+    fn failed_tests_are_named_with_their_panics() {
         let output = "test a::b ... FAILED <0.310s>\ntest c ... ok\nfailures:\ntest printed ... FAILED\n\
+            thread 'a::b' (7) panicked at a.rs:1:2:\nit is wrong\n\nfailures:\n\
             test result: FAILED. 1 passed; 1 failed\n";
         let (text, _) = summary(output, Tier::All, true);
-        assert!(text.ends_with("\n\nFailed: a::b\n1 passed, 1 failed"), "{text}");
+        let end = "\n\nFailed: a::b\n  thread 'a::b' (7) panicked at a.rs:1:2:\n  it is wrong\n\
+            1 passed, 1 failed";
+        assert!(text.ends_with(end), "{text}");
     }
 
     #[test]

@@ -4,6 +4,9 @@ use std::iter::Sum;
 
 /// The start of the last line of Rust's test harness.
 const HARNESS_RESULT: &str = "test result: ";
+/// How much of a failed test's panic is repeated at the end of the run.
+const PANIC_LINES: usize = 4;
+const PANIC_COLUMNS: usize = 200;
 
 /// The results of one or more test programs.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -12,7 +15,7 @@ pub(super) struct Tally {
     pub(super) passed: usize,
     /// Everything that failed: tests, lints, builds and recorded cases.
     pub(super) failed: usize,
-    /// The names of the Rust tests that failed.
+    /// The name of each Rust test that failed, followed by the first lines of its panic.
     pub(super) failed_tests: Vec<String>,
     /// For each skipped test, what is missing and how to get it.
     pub(super) skipped: Vec<String>,
@@ -48,7 +51,8 @@ impl Tally {
         let mut tally: Tally = counts.sum();
         let skips = output.lines().filter_map(|it| it.strip_prefix("SKIPPED ")?.split_once(": "));
         tally.skipped = skips.map(|(_, reason)| reason.to_owned()).collect();
-        tally.failed_tests = own_lines(output).filter_map(failed_test).collect();
+        tally.failed_tests =
+            own_lines(output).filter_map(|line| failed_test(line, output)).collect();
         tally.durations = output.lines().filter_map(duration).collect();
         if !succeeded && tally.failed == 0 {
             (tally.failed, tally.is_incomplete) = (1, true);
@@ -122,9 +126,13 @@ fn case_counts(line: &str) -> Option<Tally> {
     Some(Tally { failed: cases.wrong, cases, ..Tally::default() })
 }
 
-/// Reads `test name ... FAILED` of Rust's test harness.
-fn failed_test(line: &str) -> Option<String> {
-    Some(line.strip_prefix("test ")?.split_once(" ... FAILED")?.0.to_owned())
+/// Reads `test name ... FAILED` of Rust's test harness, and finds that test's panic in `output`.
+fn failed_test(line: &str, output: &str) -> Option<String> {
+    let (name, _) = line.strip_prefix("test ")?.split_once(" ... FAILED")?;
+    let start = format!("thread '{name}' ");
+    let panic = output.lines().skip_while(|it| !it.starts_with(&start));
+    let shown = panic.take_while(|it| !it.is_empty()).take(PANIC_LINES);
+    Some(shown.fold(name.to_owned(), |text, line| format!("{text}\n  {line:.PANIC_COLUMNS$}")))
 }
 
 /// Reads `TIME 1.5 name`, and `test name ... ok <1.500s>` of Rust's test harness.
