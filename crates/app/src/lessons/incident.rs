@@ -38,14 +38,18 @@ impl Lessons {
         self.incidents().max_by_key(|it| seed_of(&number.to_string(), &it.id))
     }
 
+    /// The lowest number from `first` on that stands for this built-in incident.
+    fn next_number_of(&self, id: &str, first: u64) -> Option<u64> {
+        (first..=u64::MAX).find(|it| self.incident_with_number(*it).is_some_and(|it| it.id == id))
+    }
+
     /// The number for a new start of this lesson, if it is a built-in incident: the requested one, or else one that
     /// differs with each start.
     #[inline(never)]
     pub(super) fn number_to_start(&self, id: &str) -> Option<u64> {
         self.incidents().find(|it| it.id == id)?;
         let date = self.progress.of(id).map_or(0, |it| it.date);
-        let first = self.requested_incident.unwrap_or(date % NUMBERS);
-        (first..=u64::MAX).find(|it| self.incident_with_number(*it).is_some_and(|it| it.id == id))
+        self.next_number_of(id, self.requested_incident.unwrap_or(date % NUMBERS))
     }
 
     /// Draws the number of the next incident. A cause is the likelier the longer ago it was seen, and more so if it was
@@ -70,8 +74,7 @@ impl Lessons {
             rest = next.unwrap_or(0);
             next.is_none()
         })?;
-        (rng.below(NUMBERS)..=u64::MAX)
-            .find(|it| self.incident_with_number(*it).is_some_and(|it| it.id == chosen.id))
+        self.next_number_of(&chosen.id, rng.below(NUMBERS))
     }
 
     pub(crate) fn has_solved(&self, id: &str) -> bool {

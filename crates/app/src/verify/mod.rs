@@ -1,7 +1,8 @@
 //! Tests an exercise file by running it as many different students, as `slotlab test` does.
 //!
 //! Each task must be unsolved at the start, after waiting and after its `wrong` block, and solved by its solution,
-//! at par and without a mistake. An incident may be solved by waiting, if that is its solution. The nodes, hosts and zones that it names must exist.
+//! at par and without a mistake. An incident may be solved by waiting, if that is its solution.
+//! The nodes, hosts and zones that a task names must exist.
 //! In an individual exercise, each student also tries another's answers.
 
 mod blocks;

@@ -162,15 +162,17 @@ fn debrief(session: &Session) -> Option<Debrief> {
     let end = failures().next_back().map_or(alert_at, |it| it.ended_at);
     let setup = run.timeline().applied_actions().iter().map(|it| it.0);
     let fault_at = setup.take_while(|it| *it <= onset).last().unwrap_or(onset);
-    let count = |check| match state.evaluate(ValuesAt::Now, check)?? {
-        CheckValue::Number(count) => Some(count),
+    // As a check, the count is unknown whenever the rule that uses it is.
+    let damaged_keys = match state.evaluate(ValuesAt::Now, "keys_damaged(\"\")").flatten() {
+        Some(CheckValue::Number(count)) => Some(count),
         _ => None,
     };
-    let failed = failures().filter(|it| alert_at < it.ended_at).count() as i64;
     Some(Debrief {
         replay_from: Time(fault_at.0.saturating_sub(REPLAY_LEAD_US)).max(run.start()),
-        outage_us: [alert_at.micros_since(onset), end.micros_since(alert_at)],
-        costs: [Some(failed), count("keys_damaged(\"\")")],
+        outage_before_us: alert_at.micros_since(onset),
+        outage_after_us: end.micros_since(alert_at),
+        failed_writes: failures().filter(|it| alert_at < it.ended_at).count(),
+        damaged_keys,
         outputs: evidence::outputs(session),
     })
 }

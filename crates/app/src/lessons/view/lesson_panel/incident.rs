@@ -107,11 +107,11 @@ impl PanelBuilder<'_> {
     }
 
     fn cost(&self, debrief: &Debrief) -> BlockView {
-        let [before, after] = debrief.outage_us.map(|micros| {
+        let [before, after] = [debrief.outage_before_us, debrief.outage_after_us].map(|micros| {
             Arg::from(shown(self.lang, &CheckValue::Duration(micros.next_multiple_of(1_000_000))))
         });
-        let [failed, keys] =
-            debrief.costs.map(|it| Arg::from(it.map_or_else(|| "?".into(), |it| it.to_string())));
+        let failed = Arg::from(debrief.failed_writes.to_string());
+        let keys = Arg::from(debrief.damaged_keys.map_or_else(|| "?".into(), |it| it.to_string()));
         let outage = text(self.lang, "incident-outage", &[("before", before), ("after", after)]);
         let cost = text(self.lang, "incident-cost", &[("failed", failed), ("keys", keys)]);
         BlockView::Text(Rich::from_markup(&format!("{outage} {cost}")))
