@@ -1,7 +1,6 @@
 // What a learner does and sees, in the page's own controls, so that the tests read like what somebody did.
 
 import { readFileSync } from 'node:fs';
-import { check } from './harness.mjs';
 
 export const node = (page, name) => page.locator(`[data-node="${name}"]`);
 export const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -163,38 +162,6 @@ export async function view(page, name) {
 export async function panel(page, name) {
   if (/^(Node|노드)/.test(name) && await page.locator('.insp').isVisible()) return;
   await more(page, new RegExp(`^${name}`));
-}
-
-/**
- * Notes from now on which chapters stand beside the stage, and for how long, in the page's own
- * milliseconds: a frame that a slow machine drew for longer than 100 ms counts as 100 ms, as in the page.
- */
-export const watchChapters = (page) => page.evaluate(() => {
-  const chapters = [];
-  let [own, last] = [0, performance.now()];
-  const look = (now) => {
-    own += Math.min(now - last, 100);
-    last = now;
-    const title = document.querySelector(':is(.is-chapter, .is-summary) #card-title')?.textContent;
-    if (title && chapters.at(-1)?.title !== title) {
-      chapters.push({ title, since: own, until: own });
-    } else if (title) {
-      chapters.at(-1).until = own;
-    }
-    requestAnimationFrame(look);
-  };
-  window.chapters = chapters;
-  requestAnimationFrame(look);
-});
-
-/** Each stood long enough to be read, and the way from the kill to the recovery is neither a blink nor a wait. */
-export async function checkPace(page) {
-  const chapters = await page.evaluate(() => window.chapters);
-  const told = chapters.map(({ title, since, until }) => `${title}: ${Math.round(until - since)} ms`).join('\n');
-  // What is seen is a frame or two shorter than what was meant.
-  check(chapters.slice(0, -1).every(({ since, until }) => until - since > 1_100), `gone too soon:\n${told}`);
-  const all = chapters.at(-1).since - chapters[0].since;
-  check(10_000 < all && all < 20_000, `from kill to recovery ${Math.round(all)} ms:\n${told}`);
 }
 
 /** In the page: what a browser tells it when its tab is closed. */

@@ -2,9 +2,9 @@
 // see them served again. By pointer, finger and keyboard; a picture of every chapter is kept.
 
 import { check, desktop, phone, screenshot, test } from './harness.mjs';
-import { button, checkPace, clock, inFocus, nodeIs, ready, story, watchChapters } from './learner.mjs';
+import { button, clock, inFocus, nodeIs, ready, story } from './learner.mjs';
 
-test.use({ realTime: true, fullFrameRate: true });
+test.use({ realTime: true });
 
 const frame = { width: 720, height: 480 };
 const step = (page) => page.locator('.main-action');
@@ -61,6 +61,16 @@ const walks = {
   },
 };
 
+/** Collects the title of every chapter that is shown from now on. `simulation/pacing.rs` tests how long each stays. */
+const watchChapters = (page) => page.evaluateHandle(() => {
+  const titles = new Set();
+  new MutationObserver(() => {
+    const title = document.querySelector(':is(.is-chapter, .is-summary) #card-title');
+    if (title) titles.add(title.textContent);
+  }).observe(document.body, { subtree: true, childList: true, characterData: true });
+  return titles;
+});
+
 /** A picture of each chapter while it is told, until the card of the whole failure is there. */
 async function pictures(page, name) {
   let title = '';
@@ -102,11 +112,13 @@ for (const [how, { options, write, kill, read, other }] of Object.entries(walks)
     await screenshot(page, `walk-${name}-0`);
     await write(page);
     await page.locator('.main-action.danger').waitFor({ state: 'attached' });
-    await watchChapters(page);
+    const chapters = await watchChapters(page);
     await kill(page);
     await nodeIs(page, '7001', 'off');
     await pictures(page, name);
-    await checkPace(page);
+    // Death, suspicion, agreement, the request for votes, two votes, promotion and the summary.
+    const titles = await chapters.evaluate((it) => [...it]);
+    check(titles.length >= 8, `a chapter is missing: ${titles.join(', ')}`);
     const title = await page.locator('#card-title').textContent();
     check(/7004.*7001/.test(title), `the card says: ${title}`);
     await nodeIs(page, '7004', 'master');
