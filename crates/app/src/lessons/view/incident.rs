@@ -82,7 +82,7 @@ fn task_label(session: &Session, has_recovered: bool) -> &'static str {
         "incident-task-broken"
     } else if !has_recovered {
         "incident-task-tab"
-    } else if state.questions().iter().all(|it| it.is_right) {
+    } else if state.questions().first().is_none_or(|it| it.is_right) {
         "incident-task-left"
     } else {
         "incident-task-cause"

@@ -243,6 +243,22 @@ fn advice_about_the_repair_waits_for_the_diagnosis() {
 }
 
 #[test]
+fn the_alert_ends_when_the_application_recovers() {
+    let mut tab = open(LOST_SHARD);
+    assert_eq!(tab.part().title, "100% of checkouts fail");
+    tab.repair();
+    assert_eq!(tab.part().title, "0% of checkouts fail");
+}
+
+#[test]
+fn a_cause_that_is_named_is_not_asked_for_again() {
+    let mut tab = open(LOST_SHARD);
+    tab.repair();
+    tab.send(Message::Answer(0, tab.session.lessons.expected_answers()[0].to_string()));
+    assert_eq!(tab.incident().tabs[0].label, "See what is left");
+}
+
+#[test]
 fn the_debrief_replays_the_incident_and_the_runbook_gets_its_row() {
     let mut tab = open(FULL_MASTER);
     let alert_at = tab.world().now();

@@ -45,6 +45,9 @@ impl PanelBuilder<'_> {
         let failures = || calls_until(run.world(), run.world().now()).filter(|it| it.has_failed);
         view.title = match error_percent(run.world(), begin.at) {
             Some(percent @ 1..) => {
+                // The title would otherwise contradict the live rate beside it.
+                let has_recovered = error_percent(run.world(), run.world().now()) == Some(0);
+                let percent = if has_recovered { 0 } else { percent };
                 text(self.lang, "incident-alert", &[("percent", percent.into())])
             }
             _ => self.translate("incident-alert-none"),
